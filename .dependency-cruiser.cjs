@@ -1,10 +1,11 @@
 // The import rules, as an allow-list: a part may import only the parts named for it, and of another part only its index.ts.
 const base = ["base"];
-const common = ["base", "observability"];
+const common = ["base", "observability", "tasks"];
 const allowed = {
   base: [],
   proto: base,
   observability: base,
+  tasks: [...base, "observability"],
   ring: base,
   refs: base,
   db: common,

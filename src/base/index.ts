@@ -27,7 +27,6 @@ export { sendHttpRequest } from "./http-request.ts";
 export { ipToBytes, networkOf, unmapIpv4Bytes, unmapIpv4Host } from "./ip-bytes.ts";
 export { type LongArray, outlineJson } from "./json-outline.ts";
 export { checkRepositoryId, type KnownRepository, wrongRepositoryError } from "./known-repository.ts";
-export { LateInit } from "./late-init.ts";
 export { decodeLfsPointer, encodeLfsPointer, type LfsObjectId, lfsPointerCutoffBytes } from "./lfs-pointer.ts";
 export { parseLifetime } from "./lifetime.ts";
 export { makeDir } from "./make-dir.ts";
@@ -54,7 +53,6 @@ export { abortable, attribute, linkSignals, neverAborted, offAbort, onAbort, req
 export { SingleFlight } from "./single-flight.ts";
 export { parseSize } from "./size.ts";
 export { forEachInSlices, mapInSlices, nextSlice, onePerTurn, runInSlices, runSteps, Slices, type Steps, sortSteps } from "./slices.ts";
-export { TaskTracker } from "./task-tracker.ts";
 export { decodeTextFile, normalizeText, readTextFile, withoutLineEnd } from "./text-file.ts";
 export { expandPath, type PathContext } from "./user-path.ts";
 export { writeMessage } from "./write-message.ts";

@@ -1,7 +1,8 @@
 import { stat } from "node:fs/promises";
-import { backgroundClock, type Clock, CodedError, linkSignals, SingleFlight, TaskTracker } from "../base/index.ts";
-import type { Logger, Tracer } from "../observability/index.ts";
+import { backgroundClock, type Clock, CodedError, linkSignals, SingleFlight } from "../base/index.ts";
+import type { Tracer } from "../observability/index.ts";
 import { type Artifact, artifactsOf, type Generation, type RepositoryStorage } from "../storage/index.ts";
+import { PeriodicTask, type TaskDeps, TaskTracker } from "../tasks/index.ts";
 import { ArtifactDownloads, type ArtifactDownloadsOptions } from "./artifact-downloads.ts";
 import { type Entry, newEntry, recheckAfterMs } from "./artifact-entry.ts";
 import { ArtifactIndex, type ArtifactIndexDeps } from "./artifact-index.ts";
@@ -20,9 +21,8 @@ export interface ArtifactCacheOptions extends ArtifactDownloadsOptions {
   readonly stampsDir: string;
 }
 
-export interface ArtifactCacheDeps extends Omit<ArtifactIndexDeps, "discard"> {
+export interface ArtifactCacheDeps extends Omit<ArtifactIndexDeps, "discard">, TaskDeps {
   readonly storage: Pick<RepositoryStorage, "fetchArtifact">;
-  readonly logger: Logger;
   readonly tracer?: Tracer | undefined;
   readonly trash: Trash;
   readonly disk: Pick<CacheDisk, "spareBytes">;
@@ -52,14 +52,16 @@ export class ArtifactCache {
   readonly #flights = new SingleFlight<Outcome>();
   /** The latest check or download of each artifact, until it has ended. */
   readonly #latest = new Map<string, Promise<Outcome>>();
-  readonly #running = new TaskTracker();
+  readonly #running: TaskTracker;
   /** The generations that are known to fit into the cache. Warm reads get the same object again and again. */
   readonly #fitting = new WeakSet<Generation>();
-  #oversizeWatch: Promise<void> | undefined;
+  readonly #oversizeWatch: PeriodicTask;
+  readonly #watchStopped: Promise<void>;
 
   constructor(options: ArtifactCacheOptions, deps: ArtifactCacheDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#running = new TaskTracker("cache_download", deps);
     this.#clock = backgroundClock(deps.clock);
     const background = { ...deps, clock: this.#clock };
     this.#verified = new VerifiedFiles(options.stampsDir, background);
@@ -72,6 +74,13 @@ export class ArtifactCache {
     this.#space = new CacheSpace({ ...deps, index });
     this.#downloads = new ArtifactDownloads(options, { ...deps, index, space: this.#space });
     this.#verifier = new ArtifactVerifier({ ...background, index, verified: this.#verified });
+    const intervalMs = () => (index.oversize.isEmpty ? Number.POSITIVE_INFINITY : oversizeCheckIntervalMs);
+    const failureLog = { message: "cannot measure the cache's disk" };
+    this.#oversizeWatch = new PeriodicTask(
+      { name: "cache_oversize", intervalMs, work: (signal) => this.#expireOversize(signal), failureLog },
+      deps,
+    );
+    this.#watchStopped = this.#oversizeWatch.run(deps.stopped);
   }
 
   get sizeBytes(): number {
@@ -206,7 +215,7 @@ export class ArtifactCache {
   /** Call this after `stopped` has aborted. Resolves when the background work has ended too. */
   async closed(): Promise<void> {
     await this.#running.settled();
-    await Promise.all([this.#verifier.settled(), this.#oversizeWatch]);
+    await Promise.all([this.#verifier.settled(), this.#watchStopped]);
     await this.#verified.settled();
   }
 
@@ -241,22 +250,12 @@ export class ArtifactCache {
 
   #retainIfOversize(artifacts: readonly Artifact[]): boolean {
     if (!this.#index.oversize.noteUse(artifacts)) return false;
-    this.#oversizeWatch ??= this.#watchOversize();
+    this.#oversizeWatch.wake(oversizeCheckIntervalMs);
     return true;
   }
 
-  async #watchOversize(): Promise<void> {
-    const { logger, stopped } = this.#deps;
-    do {
-      try {
-        await this.#clock.sleep(oversizeCheckIntervalMs, stopped);
-        this.#index.expireOversize();
-        await this.#space.reclaimOversize(stopped);
-      } catch (error) {
-        // The health check reports a disk that cannot be used.
-        if (!stopped.aborted) logger.debug("cannot measure the cache's disk", { error });
-      }
-    } while (!stopped.aborted && !this.#index.oversize.isEmpty);
-    this.#oversizeWatch = undefined;
+  async #expireOversize(signal: AbortSignal): Promise<void> {
+    this.#index.expireOversize();
+    await this.#space.reclaimOversize(signal);
   }
 }

@@ -1,6 +1,8 @@
-import { type Clock, Mutex, TaskTracker } from "../base/index.ts";
+import { type Clock, Mutex } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
 import type { Artifact } from "../storage/index.ts";
+import type { MonitorDeps } from "../tasks/index.ts";
+import { TaskTracker } from "../tasks/index.ts";
 import { artifactDigest } from "./artifact-digest.ts";
 import type { Entry } from "./artifact-entry.ts";
 import type { ArtifactIndex } from "./artifact-index.ts";
@@ -9,7 +11,7 @@ import { digestFile } from "./digest-file.ts";
 import { statIfExists } from "./stat-if-exists.ts";
 import type { VerifiedFiles } from "./verified-files.ts";
 
-export interface ArtifactVerifierDeps {
+export interface ArtifactVerifierDeps extends MonitorDeps {
   readonly index: ArtifactIndex;
   readonly verified: Pick<VerifiedFiles, "add">;
   readonly clock: Clock;
@@ -27,7 +29,7 @@ const backgroundDelayMs = 5000;
 /** Decides whether cached files can be used, and removes those that are damaged or gone. */
 export class ArtifactVerifier {
   readonly #deps: ArtifactVerifierDeps;
-  readonly #running = new TaskTracker();
+  readonly #running: TaskTracker;
   /** One background verification at a time. */
   readonly #background = new Mutex();
   readonly #scheduled = new WeakSet<Entry>();
@@ -35,6 +37,7 @@ export class ArtifactVerifier {
 
   constructor(deps: ArtifactVerifierDeps) {
     this.#deps = deps;
+    this.#running = new TaskTracker("cache_verification", deps);
   }
 
   /** Whether the file exists and matches its name. Removes a file that does not. Hashes it only if it is not trusted. */
@@ -95,8 +98,8 @@ export class ArtifactVerifier {
     const verify = async () => {
       if (index.has(entry) && isUnchecked(entry) && (await this.#verify(entry, stopped))) entry.checkedAtMs = clock.monotonic();
     };
-    const done = clock.sleep(backgroundDelayMs, stopped).then(() => this.#background.run(verify, stopped));
-    void this.#running.track(
+    const done = this.#running.pause(clock.sleep(backgroundDelayMs, stopped)).then(() => this.#background.run(verify, stopped));
+    this.#running.spawn(
       done.catch((error: unknown) => {
         if (stopped.aborted) return;
         // The next use checks it.

@@ -4,6 +4,7 @@ import { type Clock, CodedError, linkSignals, makeDir, type Random, randomHex, s
 import type { Logger, Metrics, Tracer } from "../observability/index.ts";
 import type { LocalPack } from "../refs/index.ts";
 import type { Generation, Pack, RepositoryStorage } from "../storage/index.ts";
+import type { MonitorDeps } from "../tasks/index.ts";
 import { adoptFile, adoptPack } from "./adopt-packs.ts";
 import { ArtifactCache } from "./artifact-cache.ts";
 import { CacheDisk, type DiskSpace } from "./cache-disk.ts";
@@ -42,7 +43,7 @@ const defaultRepositoryCacheOptions: Omit<RepositoryCacheOptions, "dir"> = {
   maxIdleDirs: 10_000,
 };
 
-export interface RepositoryCacheDeps {
+export interface RepositoryCacheDeps extends MonitorDeps {
   readonly storage: Pick<RepositoryStorage, "newest" | "refTable" | "fetchArtifact">;
   readonly clock: Clock;
   readonly random: Random;
@@ -90,12 +91,12 @@ class DiskRepositoryCache implements LocalRepositoryCache {
     this.#deps = deps;
     this.#logger = deps.logger.child({ part: "cache" });
     this.#metrics = cacheMetrics(deps.metrics, () => this.sizeBytes);
-    this.#trash = new Trash({ dir: join(options.dir, "tmp") }, { logger: this.#logger });
+    this.#trash = new Trash({ dir: join(options.dir, "tmp") }, { logger: this.#logger, tasks: deps.tasks });
     this.#disk = new CacheDisk(options, { logger: this.#logger, trash: this.#trash, diskSpace: deps.diskSpace });
     const dirs = (name: string, maxDetachedFills: number, onRemoved?: (dir: Parameters<ArtifactCache["release"]>[0]) => void) =>
       new PinnedDirs(
         { dir: join(options.dir, name), maxIdle: options.maxIdleDirs, maxDetachedFills },
-        { trash: this.#trash, random: deps.random, stopped: this.#stop.signal, ...(onRemoved ? { onRemoved } : {}) },
+        { trash: this.#trash, random: deps.random, tasks: deps.tasks, stopped: this.#stop.signal, ...(onRemoved ? { onRemoved } : {}) },
       );
     this.#objectDirs = dirs("objects", options.maxDetachedFills, (dir) => this.#artifacts.release(dir));
     // Building a git directory reads ref tables that only its callers keep open.
@@ -106,6 +107,8 @@ class DiskRepositoryCache implements LocalRepositoryCache {
       {
         storage: deps.storage,
         clock: deps.clock,
+        random: deps.random,
+        tasks: deps.tasks,
         logger: this.#logger,
         metrics: this.#metrics,
         tracer: deps.tracer,

@@ -1,6 +1,8 @@
 import { mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
-import { linkSignals, makeDir, type Random, randomHex, SingleFlight, TaskTracker } from "../base/index.ts";
+import { linkSignals, makeDir, type Random, randomHex, SingleFlight } from "../base/index.ts";
+import type { MonitorDeps } from "../tasks/index.ts";
+import { TaskTracker } from "../tasks/index.ts";
 import { diskFull, isDiskFull } from "./disk-full.ts";
 import type { Trash } from "./trash.ts";
 
@@ -34,7 +36,7 @@ export interface PinnedDirsOptions {
   readonly maxDetachedFills: number;
 }
 
-export interface PinnedDirsDeps {
+export interface PinnedDirsDeps extends MonitorDeps {
   readonly trash: Trash;
   readonly random: Random;
   /** Aborts when the cache closes. This ends all fills. */
@@ -58,12 +60,13 @@ export class PinnedDirs {
   readonly #idle = new Set<PinnedDir>();
   readonly #repositories = new Map<string, RepositoryDirs>();
   readonly #fills: SingleFlight<void>;
-  readonly #running = new TaskTracker();
+  readonly #running: TaskTracker;
   #nextSerial = 0;
 
   constructor(options: PinnedDirsOptions, deps: PinnedDirsDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#running = new TaskTracker("cache_fill", deps);
     this.#fills = new SingleFlight({ maxDetached: options.maxDetachedFills });
   }
 

@@ -1,8 +1,10 @@
 import { mkdirSync, renameSync, rmSync } from "node:fs";
 import { readdir, rm, rmdir, unlink } from "node:fs/promises";
 import { join } from "node:path";
-import { errnoOf, makeDir, TaskTracker } from "../base/index.ts";
+import { errnoOf, makeDir } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
+import type { MonitorDeps } from "../tasks/index.ts";
+import { TaskTracker } from "../tasks/index.ts";
 
 /**
  * Removes files and directories in the background. `discard` first moves them away, so that their paths are free for new files as soon as it
@@ -11,12 +13,13 @@ import type { Logger } from "../observability/index.ts";
 export class Trash {
   readonly #dir: string;
   readonly #logger: Logger;
-  readonly #running = new TaskTracker();
+  readonly #running: TaskTracker;
   #next = 0;
 
-  constructor(options: { dir: string }, deps: { logger: Logger }) {
+  constructor(options: { dir: string }, deps: { logger: Logger } & MonitorDeps) {
     this.#dir = options.dir;
     this.#logger = deps.logger;
+    this.#running = new TaskTracker("cache_trash", deps);
   }
 
   /** Returns an unused path for a new file or directory. Its parent exists, even if another program has removed the whole cache. */
@@ -41,7 +44,7 @@ export class Trash {
     }
     // Another program may remove it at the same time.
     const removal = removeTree(target).catch(() => rm(target, { recursive: true, force: true }));
-    void this.#running.track(removal.catch((error: unknown) => this.#logger.warn("cannot remove a discarded cache file", { error })));
+    this.#running.spawn(removal.catch((error: unknown) => this.#logger.warn("cannot remove a discarded cache file", { error })));
   }
 
   /** Resolves when everything that was discarded so far is removed. */

@@ -1,11 +1,13 @@
 import type { Stats } from "node:fs";
 import { open, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type Clock, Mutex, makeDir, neverAborted, TaskTracker } from "../base/index.ts";
+import { type Clock, Mutex, makeDir, neverAborted } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
+import type { MonitorDeps } from "../tasks/index.ts";
+import { TaskTracker } from "../tasks/index.ts";
 import type { Entry } from "./artifact-entry.ts";
 
-export interface VerifiedFilesDeps {
+export interface VerifiedFilesDeps extends MonitorDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   /** Aborts when the cache closes. */
@@ -26,11 +28,12 @@ export class VerifiedFiles {
   readonly #deps: VerifiedFilesDeps;
   /** One fsync at a time, because each occupies a thread of the pool. */
   readonly #lock = new Mutex();
-  readonly #running = new TaskTracker();
+  readonly #running: TaskTracker;
 
   constructor(dir: string, deps: VerifiedFilesDeps) {
     this.#dir = dir;
     this.#deps = deps;
+    this.#running = new TaskTracker("cache_stamp", deps);
   }
 
   /** Trusts the entries whose file still matches its stamp, and removes all other stamps. */
@@ -48,7 +51,7 @@ export class VerifiedFiles {
     if (entry.sizeBytes < minBytes) return;
     const { clock, stopped } = this.#deps;
     // A closing cache skips the delay, but still writes its stamps.
-    this.#enqueue(clock.sleep(syncDelayMs, stopped), async () => {
+    this.#enqueue(this.#running.pause(clock.sleep(syncDelayMs, stopped)), async () => {
       await using file = await open(entry.path, "r");
       await file.sync();
       const stats = await file.stat();
@@ -71,9 +74,7 @@ export class VerifiedFiles {
   #enqueue(delay: Promise<void>, work: () => Promise<void>): void {
     const done = delay.catch(() => {}).then(() => this.#lock.run(work, neverAborted));
     // A missing stamp only costs a verification after the next start, and a stale one matches no file.
-    void this.#running.track(
-      done.catch((error: unknown) => this.#deps.logger.debug("cannot update the stamp of a cached file", { error })),
-    );
+    this.#running.spawn(done.catch((error: unknown) => this.#deps.logger.debug("cannot update the stamp of a cached file", { error })));
   }
 }
 

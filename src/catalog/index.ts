@@ -2,7 +2,7 @@ export type { Catalog, CatalogCaller, CatalogEntry, CatalogQuery, CatalogToken }
 export { locateBinaries } from "./embedded/binaries.ts";
 export { startEmbeddedPostgres } from "./embedded/embedded-postgres.ts";
 
-export { type CatalogOptions, createCatalog } from "./postgres-catalog.ts";
+export { type CatalogDatabase, type CatalogOptions, createCatalog } from "./postgres-catalog.ts";
 export type { RecentRepository } from "./recent-use.ts";
 export { rebuild } from "./reconcile/rebuild.ts";
 export type { ReconcileCounts } from "./reconcile/reconcile.ts";

@@ -1,5 +1,5 @@
-import { abortable, type Clock, defaultPlacement, deferred, type Placement, type Random, startDeadline } from "../base/index.ts";
-import type { Logger } from "../observability/index.ts";
+import { defaultPlacement, type Placement } from "../base/index.ts";
+import { PeriodicTask, type TaskDeps } from "../tasks/index.ts";
 
 export interface PlacementsOptions {
   /** Polling interval. Default 5000 ms. */
@@ -8,32 +8,35 @@ export interface PlacementsOptions {
   readonly maxKnown: number;
 }
 
-export interface PlacementsDeps {
-  /** Resolves once there is a table to read. */
-  readonly ready: Promise<void>;
+export interface PlacementsDeps extends TaskDeps {
   /** Reads at most `limit` placements. */
   readonly read: (limit: number, signal: AbortSignal) => Promise<ReadonlyMap<string, Placement>>;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
 }
 
 /** The maximum share of time spent reading. */
 const maxDutyCycle = 1 / 10;
 
 /**
- * Caches the placements that differ from the cluster's default. Calls read the cache; a loop refreshes it. While the database does not
+ * Caches the placements that differ from the cluster's default. Calls read the cache; a task refreshes it. While the database does not
  * respond, the last result applies.
  */
 export class Placements {
+  readonly task: PeriodicTask;
   readonly #options: PlacementsOptions;
   readonly #deps: PlacementsDeps;
   #known: ReadonlyMap<string, Placement> = new Map();
-  #wake = deferred();
+  /** How long the last read took; 0 if it failed, so that it is repeated soon. */
+  #readMs = 0;
 
   constructor(options: PlacementsOptions, deps: PlacementsDeps) {
     this.#options = options;
     this.#deps = deps;
+    const intervalMs = () => Math.max(options.intervalMs, this.#readMs / maxDutyCycle);
+    const failureLog = { message: "cannot read repository placements from the database" };
+    this.task = new PeriodicTask(
+      { name: "placements", intervalMs, firstDelayMs: 0, jitter: 0.25, work: (signal) => this.#read(signal), failureLog },
+      deps,
+    );
   }
 
   of(path: string): Placement {
@@ -45,33 +48,21 @@ export class Placements {
    * not each reread all of them.
    */
   refresh(): void {
-    if (this.#known.size < this.#options.maxKnown) this.#wake.resolve();
+    if (this.#known.size < this.#options.maxKnown) this.task.wake();
   }
 
-  /** Refreshes the cache until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    const { clock, random, logger } = this.#deps;
-    const { intervalMs, maxKnown } = this.#options;
-    await abortable(this.#deps.ready, signal).catch(() => {});
-    for (let failures = 0; !signal.aborted; ) {
-      this.#wake = deferred();
-      const startedMs = clock.monotonic();
-      let restMs = intervalMs;
-      try {
-        const known = await this.#deps.read(maxKnown, signal);
-        if (known.size >= maxKnown && this.#known.size < maxKnown) {
-          logger.warn("more repositories have a custom placement than a node can track; the rest use the cluster's default", {
-            kept: maxKnown,
-          });
-        }
-        this.#known = known;
-        failures = 0;
-        restMs = Math.max(intervalMs, (clock.monotonic() - startedMs) / maxDutyCycle);
-      } catch (error) {
-        if (!signal.aborted && failures++ === 0) logger.warn("cannot read repository placements from the database", { error });
-      }
-      using rest = startDeadline(clock, restMs * (0.75 + random.float() / 2), signal);
-      await abortable(this.#wake.promise, rest.signal).catch(() => {});
+  async #read(signal: AbortSignal): Promise<void> {
+    const { clock, logger, read } = this.#deps;
+    const { maxKnown } = this.#options;
+    const startedMs = clock.monotonic();
+    this.#readMs = 0;
+    const known = await read(maxKnown, signal);
+    if (known.size >= maxKnown && this.#known.size < maxKnown) {
+      logger.warn("more repositories have a custom placement than a node can track; the rest use the cluster's default", {
+        kept: maxKnown,
+      });
     }
+    this.#known = known;
+    this.#readMs = clock.monotonic() - startedMs;
   }
 }

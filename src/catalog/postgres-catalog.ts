@@ -1,21 +1,17 @@
 import {
   abortable,
-  backoffMs,
-  type Clock,
   CodedError,
   type Deferred,
   deferred,
   errnoOf,
-  type LateInit,
   type Placement,
-  type Random,
   sharedAbortController,
   startDeadline,
-  withJitter,
   zoneText,
 } from "../base/index.ts";
 import type { LoadBalancer, QueryOptions, StickKey } from "../db/index.ts";
-import type { Counter, Logger, Metrics } from "../observability/index.ts";
+import type { Counter, Metrics } from "../observability/index.ts";
+import { PeriodicTask, type TaskDeps } from "../tasks/index.ts";
 import type { Catalog, CatalogCaller, CatalogEntry, CatalogQuery, CatalogToken } from "./catalog.ts";
 import { ChangeQueue } from "./change-queue.ts";
 import { migrate } from "./migrate.ts";
@@ -66,12 +62,19 @@ const defaultCatalogOptions: CatalogOptions = {
   placementIntervalMs: 5000,
 };
 
-/** The caller closes the load balancer. Changes wait until it is set. */
-export interface CatalogDeps {
-  readonly database: LateInit<LoadBalancer>;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
+/** The catalog's database. It may open long after the node has begun to serve, or never. */
+export interface CatalogDatabase {
+  /** Undefined until it is open. */
+  readonly balancer: LoadBalancer | undefined;
+  /** Why it is not open. */
+  readonly problem: string;
+  /** Errors: the signal's reason. */
+  whenOpen(signal: AbortSignal): Promise<LoadBalancer>;
+}
+
+/** The caller closes the database. Changes wait until it is open. */
+export interface CatalogDeps extends TaskDeps {
+  readonly database: CatalogDatabase;
   readonly metrics: Metrics;
 }
 
@@ -91,18 +94,18 @@ class PostgresCatalog implements Catalog {
   readonly #placements: Placements;
   readonly #changes: Counter;
   readonly #stop = sharedAbortController();
-  readonly #loops: Promise<unknown>;
+  readonly #writer: PeriodicTask;
+  readonly #stopped: Promise<unknown>;
   #health = { ok: false, message: "not checked yet" };
   readonly #migrated = deferred();
   #schemaReady = false;
   #databaseId: string | undefined;
-  #wake = deferred();
   /** Resolves after the next write, or when the database becomes unhealthy. */
   #written = deferred();
   #flushed: Deferred | undefined;
   #writtenAtMs = Number.NEGATIVE_INFINITY;
-  /** Resolves when a caller waits for a write. */
-  #urgent = deferred();
+  /** Whether a caller waits for the next write. */
+  #isUrgent = false;
 
   constructor(options: CatalogOptions, deps: CatalogDeps) {
     this.#options = options;
@@ -110,17 +113,32 @@ class PostgresCatalog implements Catalog {
     this.#queue = new ChangeQueue(options.maxPendingPaths);
     this.#placements = new Placements(
       { intervalMs: options.placementIntervalMs, maxKnown: maxPlacements },
-      { ...deps, ready: this.#migrated.promise, read: (limit, signal) => this.#readPlacements(limit, signal) },
+      { ...deps, read: (limit, signal) => this.#readPlacements(limit, signal) },
     );
     this.#changes = deps.metrics.counter("gitaly_cluster_catalog_changes_total", "Catalog changes by result", ["result"]);
     deps.metrics.gauge("gitaly_cluster_catalog_pending", "Catalog changes waiting to be written", [], (gauge) =>
       gauge.set(this.#queue.size),
     );
-    this.#loops = Promise.all([this.#run(this.#stop.signal), this.#placements.run(this.#stop.signal)]);
+    const { signal } = this.#stop;
+    this.#writer = new PeriodicTask(
+      {
+        name: "catalog_writer",
+        work: (limited) => this.#writeOrCheck(limited),
+        intervalMs: () => this.#pauseMs(),
+        firstDelayMs: 0,
+        retry: { firstMs: 2 * options.retryDelayMs, maxMs: options.maxRetryDelayMs },
+        failureLog: { message: "catalog database unavailable; changes stay queued" },
+      },
+      deps,
+    );
+    this.#stopped = Promise.allSettled([
+      deps.database.whenOpen(signal).then(() => this.#writer.run(signal)),
+      abortable(this.#migrated.promise, signal).then(() => this.#placements.task.run(signal)),
+    ]);
   }
 
   get health(): { readonly ok: boolean; readonly message: string } {
-    return this.#deps.database.ifSet ? this.#health : { ok: false, message: this.#deps.database.reason };
+    return this.#deps.database.balancer ? this.#health : { ok: false, message: this.#deps.database.problem };
   }
 
   get databaseId(): string | undefined {
@@ -136,7 +154,7 @@ class PostgresCatalog implements Catalog {
   }
 
   async find(path: string, signal: AbortSignal, caller: CatalogCaller = {}): Promise<CatalogEntry | undefined> {
-    const work = (signal: AbortSignal) => selectByPath(this.#deps.database.value, path, optionsOf(caller, signal));
+    const work = (signal: AbortSignal) => selectByPath(this.#balancer, path, optionsOf(caller, signal));
     return await this.#read(pathKey(path), caller, work, signal);
   }
 
@@ -146,33 +164,33 @@ class PostgresCatalog implements Catalog {
     }
     // PostgreSQL refuses such a text, which would look like an unavailable database.
     if (`${query.prefix}${query.after}`.includes("\0")) throw new CodedError("invalid_argument", "paths have no NUL bytes");
-    const work = (signal: AbortSignal) => selectPage(this.#deps.database.value, query, optionsOf(caller, signal));
+    const work = (signal: AbortSignal) => selectPage(this.#balancer, query, optionsOf(caller, signal));
     return await this.#read(listKey, caller, work, signal);
   }
 
   async expired(nowMs: number, signal: AbortSignal): Promise<readonly string[]> {
-    return await selectExpired(this.#deps.database.value, nowMs, { signal });
+    return await selectExpired(this.#balancer, nowMs, { signal });
   }
 
   async recentlyUsed(sinceMs: number, limit: number, signal: AbortSignal): Promise<readonly RecentRepository[]> {
-    return await selectRecentlyUsed(this.#deps.database.value, sinceMs, limit, { signal });
+    return await selectRecentlyUsed(this.#balancer, sinceMs, limit, { signal });
   }
 
   async noteUses(paths: readonly string[], signal: AbortSignal): Promise<void> {
     const nowMs = this.#deps.clock.now();
-    await updateUses(this.#deps.database.value, paths, { nowMs, outdatedMs: nowMs - useGranularityMs }, { signal });
+    await updateUses(this.#balancer, paths, { nowMs, outdatedMs: nowMs - useGranularityMs }, { signal });
   }
 
   openToken(given: readonly string[]): CatalogToken | undefined {
-    return this.#deps.database.ifSet?.openToken(given);
+    return this.#deps.database.balancer?.openToken(given);
   }
 
   async settle(path: string, token: CatalogToken, signal: AbortSignal): Promise<void> {
     while (this.#health.ok && this.#queue.has(path) && !signal.aborted) {
-      this.#urgent.resolve();
+      this.#hurry();
       await abortable(this.#written.promise, signal).catch(() => {});
     }
-    await this.#deps.database.ifSet?.stickToken(token, { known: !signal.aborted && !this.#queue.has(path) });
+    await this.#deps.database.balancer?.stickToken(token, { known: !signal.aborted && !this.#queue.has(path) });
   }
 
   placementOf(path: string): Placement {
@@ -180,7 +198,7 @@ class PostgresCatalog implements Catalog {
   }
 
   async noteHeat(node: string, hot: readonly HotRepository[], validMs: number, signal: AbortSignal): Promise<void> {
-    const database = this.#deps.database.value;
+    const database = this.#balancer;
     await database.session({ stick: [listKey] }, () => writeHeat(database, { node, hot, validMs }, { signal }));
     this.#placements.refresh();
   }
@@ -189,7 +207,7 @@ class PostgresCatalog implements Catalog {
     signal.throwIfAborted();
     if (this.#queue.size === 0) return;
     this.#flushed ??= deferred();
-    this.#urgent.resolve();
+    this.#hurry();
     await abortable(this.#flushed.promise, signal);
   }
 
@@ -201,13 +219,37 @@ class PostgresCatalog implements Catalog {
 
   async [Symbol.asyncDispose](): Promise<void> {
     if (!this.#stop.signal.aborted) {
-      using deadline = startDeadline(this.#deps.clock, this.#deps.database.ifSet ? this.#options.closeTimeoutMs : 0);
+      using deadline = startDeadline(this.#deps.clock, this.#deps.database.balancer ? this.#options.closeTimeoutMs : 0);
       await this.flush(deadline.signal).catch(() =>
         this.#deps.logger.warn("catalog changes were not written", { pending: this.#queue.size }),
       );
       this.#stop.abort(new CodedError("node_unavailable", "the catalog is closed"));
     }
-    await this.#loops;
+    await this.#stopped;
+  }
+
+  get #balancer(): LoadBalancer {
+    const { balancer, problem } = this.#deps.database;
+    if (balancer) return balancer;
+    throw new CodedError("database_unavailable", "the catalog has no database", { reason: problem }, { retryAfterMs: 1000 });
+  }
+
+  #hurry(): void {
+    this.#isUrgent = true;
+    this.#scheduleWrite();
+  }
+
+  /** A writer that is running computes its pause when it ends. */
+  #scheduleWrite(): void {
+    if (!this.#writer.isRunning) this.#writer.wake(this.#pauseMs());
+  }
+
+  /** The time until the next write is due, or without changes the next health check. */
+  #pauseMs(): number {
+    const { batchSize, writeIntervalMs, healthIntervalMs } = this.#options;
+    if (this.#queue.size === 0) return healthIntervalMs;
+    if (this.#isUrgent || this.#flushed || this.#queue.size >= batchSize) return 0;
+    return Math.max(0, this.#writtenAtMs + writeIntervalMs - this.#deps.clock.monotonic());
   }
 
   #enqueue(change: CatalogChange): void {
@@ -215,11 +257,11 @@ class PostgresCatalog implements Catalog {
       this.#changes.add(1, { result: "dropped" });
       this.#deps.logger.error("catalog change dropped: the queue is full", { pending: this.#queue.size });
     }
-    this.#wake.resolve();
+    this.#scheduleWrite();
   }
 
   async #readPlacements(limit: number, signal: AbortSignal): Promise<ReadonlyMap<string, Placement>> {
-    return await this.#read(listKey, {}, (limited) => selectPlacements(this.#deps.database.value, limit, { signal: limited }), signal);
+    return await this.#read(listKey, {}, (limited) => selectPlacements(this.#balancer, limit, { signal: limited }), signal);
   }
 
   #isPlaced({ path, removed, replicas, placement }: CatalogChange): boolean {
@@ -228,7 +270,7 @@ class PostgresCatalog implements Catalog {
   }
 
   async #read<T>(key: StickKey, { token }: CatalogCaller, work: (signal: AbortSignal) => Promise<T>, signal: AbortSignal): Promise<T> {
-    const read = (signal: AbortSignal) => this.#deps.database.value.session({ stick: [key], ...(token && { token }) }, () => work(signal));
+    const read = (signal: AbortSignal) => this.#balancer.session({ stick: [key], ...(token && { token }) }, () => work(signal));
     try {
       return await this.#withTimeout(this.#options.readTimeoutMs, read, signal);
     } catch (error) {
@@ -238,27 +280,20 @@ class PostgresCatalog implements Catalog {
     }
   }
 
-  async #run(signal: AbortSignal): Promise<void> {
-    for (let failures = 0; !signal.aborted; ) {
-      try {
-        await this.#step(signal);
-        failures = 0;
-        this.#health = { ok: true, message: "" };
-        if (this.#queue.size === 0) await this.#idle(signal);
-      } catch (error) {
-        if (signal.aborted) return;
-        if (schemaIsMissing(error)) this.#schemaReady = false;
-        if (failures++ === 0) this.#deps.logger.warn("catalog database unavailable; changes stay queued", { error });
-        this.#health = { ok: false, message: error instanceof Error ? error.message : "unknown" };
-        this.#progress();
-        const delayMs = backoffMs(failures, 2 * this.#options.retryDelayMs, this.#options.maxRetryDelayMs);
-        await this.#deps.clock.sleep(withJitter(delayMs, "equal", this.#deps.random), signal).catch(() => {});
-      }
+  async #writeOrCheck(signal: AbortSignal): Promise<void> {
+    try {
+      await this.#step(signal);
+      this.#health = { ok: true, message: "" };
+    } catch (error) {
+      if (schemaIsMissing(error)) this.#schemaReady = false;
+      this.#health = { ok: false, message: error instanceof Error ? error.message : "unknown" };
+      this.#progress();
+      throw error;
     }
   }
 
   async #step(signal: AbortSignal): Promise<void> {
-    const database = await this.#deps.database.wait(signal);
+    const database = this.#balancer;
     if (!this.#schemaReady) {
       const versions = await this.#watched(() => migrate(database, signal));
       if (versions.length > 0) this.#deps.logger.info("catalog schema migrated", { versions });
@@ -267,7 +302,6 @@ class PostgresCatalog implements Catalog {
       this.#health = { ok: true, message: "" };
       this.#migrated.resolve();
     }
-    await this.#gather(signal);
     const batch = this.#queue.peek(this.#options.batchSize);
     // Reading the id doubles as the health check.
     if (batch.length === 0) await this.#withTimeout(this.#options.healthIntervalMs, (limited) => this.#readId(limited), signal);
@@ -279,7 +313,7 @@ class PostgresCatalog implements Catalog {
   }
 
   async #write(batch: readonly CatalogChange[], signal: AbortSignal): Promise<void> {
-    const database = this.#deps.database.value;
+    const database = this.#balancer;
     try {
       const stick = [listKey, ...batch.map((change) => pathKey(change.path))];
       await this.#watched(() => database.session({ stick }, () => upsertChanges(database, batch, signal)));
@@ -297,21 +331,12 @@ class PostgresCatalog implements Catalog {
     this.#queue.done(batch);
     if (!batch.every((change) => this.#isPlaced(change))) this.#placements.refresh();
     this.#writtenAtMs = this.#deps.clock.monotonic();
-    this.#urgent = deferred();
+    this.#isUrgent = false;
     this.#progress();
   }
 
-  /** Waits until the next write is due. */
-  async #gather(signal: AbortSignal): Promise<void> {
-    const { batchSize, writeIntervalMs } = this.#options;
-    const restMs = this.#writtenAtMs + writeIntervalMs - this.#deps.clock.monotonic();
-    if (restMs <= 0 || this.#flushed || this.#queue.size === 0 || this.#queue.size >= batchSize) return;
-    using deadline = startDeadline(this.#deps.clock, restMs, signal);
-    await abortable(this.#urgent.promise, deadline.signal).catch(() => {});
-  }
-
   async #readId(signal: AbortSignal): Promise<void> {
-    const database = this.#deps.database.value;
+    const database = this.#balancer;
     this.#databaseId = await database.usePrimary(() => selectDatabaseId(database, { signal }));
   }
 
@@ -342,13 +367,6 @@ class PostgresCatalog implements Catalog {
     this.#written.resolve();
     this.#written = deferred();
   }
-
-  /** Waits until a change is queued or the next health check is due. */
-  async #idle(signal: AbortSignal): Promise<void> {
-    using deadline = startDeadline(this.#deps.clock, this.#options.healthIntervalMs, signal);
-    await abortable(this.#wake.promise, deadline.signal).catch(() => {});
-    this.#wake = deferred();
-  }
 }
 
 function optionsOf({ maxStalenessMs }: CatalogCaller, signal: AbortSignal): QueryOptions {
@@ -369,6 +387,6 @@ function schemaIsMissing(error: unknown): boolean {
 export async function createCatalog(options: Partial<CatalogOptions>, deps: CatalogDeps): Promise<Catalog> {
   const complete = { ...defaultCatalogOptions, ...options };
   const catalog = new PostgresCatalog(complete, deps);
-  await catalog.ready(complete.startTimeoutMs);
+  if (complete.startTimeoutMs > 0) await catalog.ready(complete.startTimeoutMs);
   return catalog;
 }

@@ -40,7 +40,7 @@ export { clusterIdCodec, encodeNodeMeta, type NodeState } from "./membership/nod
 export { nodesWithoutRelay } from "./membership/relay-support.ts";
 export { type DecidedRing, defaultRing, firstDecided, isDecided } from "./membership/ring-settings.ts";
 export { checkStorageName, databaseConflict, noDatabase, ringConflicts } from "./membership/setting-conflicts.ts";
-export { settleRing } from "./membership/settle-ring.ts";
+export { defaultRingTask } from "./membership/settle-ring.ts";
 export { writableRecordFormat } from "./membership/shared-record-format.ts";
 export { NodeStatus } from "./node-status.ts";
 export { grpcPeerOf, isAuthError, type PeerCredentials, parsePeerAddress, peerClient } from "./peer-client.ts";
@@ -63,7 +63,7 @@ export {
   readPersistedHost,
   readPersistedPorts,
 } from "./state/persisted-addresses.ts";
-export { persistPeers, readPersistedPeers } from "./state/persisted-peers.ts";
+export { persistPeersTask, readPersistedPeers } from "./state/persisted-peers.ts";
 export { persistRing, readPersistedRing } from "./state/persisted-ring.ts";
 export { openStandbyNotifier, reportWrite } from "./takeover/open-standby-notifier.ts";
 export { Takeover } from "./takeover/takeover.ts";

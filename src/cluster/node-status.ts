@@ -1,3 +1,4 @@
+import { deferred } from "../base/index.ts";
 import type { NodeState } from "./membership/node-meta.ts";
 
 /** The next owners fetch this node's repositories; the peers learn that it leaves the ring; its last calls finish. */
@@ -20,12 +21,18 @@ export class NodeStatus {
   withdrawal = "";
   /** Live members that did not confirm the node's drain in time. */
   unconfirmedPeers: readonly string[] = [];
-  /** Why a standalone node cannot serve anything; "" when it can. */
-  storageError: () => string = () => "";
+  /** Resolves when a client asks the node to drain. */
+  readonly drainRequested = deferred();
+  /** Whether the processes that this node has started have finished their calls and exited. */
+  childrenDrained = false;
+
+  readonly waitFor = (reason: string): void => {
+    this.waitingFor = reason;
+  };
 
   /** Why the node is not ready, in a few words; "" when it is. */
   get notReadyReason(): string {
     if (this.state === "warming") return this.waitingFor || this.state;
-    return this.state === "ready" ? this.cacheError || this.withdrawal || this.storageError() : this.state;
+    return this.state === "ready" ? this.cacheError || this.withdrawal : this.state;
   }
 }

@@ -1,9 +1,9 @@
-import { type Clock, CodedError, startDeadline } from "../base/index.ts";
-import type { Logger } from "../observability/index.ts";
+import { CodedError, startDeadline } from "../base/index.ts";
 import type { TokenRevocations } from "../policy/auth/index.ts";
 import type { RepositoryCheck } from "../repository/index.ts";
 import { type MemberView, nodesWithoutProtection } from "../routing/index.ts";
 import { type ListedObject, listAll, type ObjectStore, protectionFormat, revokedTokensPrefix } from "../storage/index.ts";
+import { PeriodicTask, type TaskDeps } from "../tasks/index.ts";
 
 export interface RevokedTokensOptions {
   /** Whether the node accepts tokens at all. If not, it never reads the list. */
@@ -12,15 +12,14 @@ export interface RevokedTokensOptions {
   readonly maxRecordFormat: number | undefined;
 }
 
-export interface RevokedTokensDeps {
+export interface RevokedTokensDeps extends TaskDeps {
   readonly store: ObjectStore;
-  readonly clock: Clock;
-  readonly logger: Logger;
   readonly view: () => MemberView;
   /** The newest record format that every member reads. */
   readonly recordFormat: () => number;
 }
 
+/** Bounds how long a revoked token stays valid on other nodes, so it has no jitter. */
 const refreshIntervalMs = 3000;
 const refreshTimeoutMs = 10_000;
 /** Every node lists them all at each refresh. */
@@ -36,6 +35,8 @@ interface Revocation extends ListedObject {
 
 /** The revoked tokens in the object store, and this node's copy of their list. */
 export class RevokedTokens implements TokenRevocations {
+  /** Refreshes the list. Undefined if the node accepts no tokens. */
+  readonly task: PeriodicTask | undefined;
   readonly #options: RevokedTokensOptions;
   readonly #deps: RevokedTokensDeps;
   /** The expiry of each token, by its digest. Only expiry removes one, so a late or incomplete listing makes no token valid again. */
@@ -47,6 +48,11 @@ export class RevokedTokens implements TokenRevocations {
   constructor(options: RevokedTokensOptions, deps: RevokedTokensDeps) {
     this.#options = options;
     this.#deps = deps;
+    const failureLog = { message: "the revoked tokens cannot be read" };
+    const work = (signal: AbortSignal) => this.#load(signal);
+    this.task = options.acceptsTokens
+      ? new PeriodicTask({ name: "token_revocations", intervalMs: refreshIntervalMs, jitter: 0, work, failureLog }, deps)
+      : undefined;
   }
 
   get areEnforced(): boolean {
@@ -78,8 +84,11 @@ export class RevokedTokens implements TokenRevocations {
 
   /** Reads the list once. If that fails, the last list stays. Never rejects. */
   async refresh(signal: AbortSignal): Promise<void> {
-    if (!this.#options.acceptsTokens) return;
-    const { clock, logger } = this.#deps;
+    await this.task?.runOnce(signal).catch(() => {});
+  }
+
+  async #load(signal: AbortSignal): Promise<void> {
+    const { clock } = this.#deps;
     using deadline = startDeadline(clock, refreshTimeoutMs, signal);
     try {
       const stored = await this.#list(deadline.signal);
@@ -88,16 +97,8 @@ export class RevokedTokens implements TokenRevocations {
       this.#isLoaded = true;
       this.#failure = "";
     } catch (error) {
-      if (this.#failure === "" && !signal.aborted) logger.warn("the revoked tokens cannot be read", { error });
       this.#failure = error instanceof Error ? error.message : String(error);
-    }
-  }
-
-  /** Refreshes the list until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    while (this.#options.acceptsTokens && !signal.aborted) {
-      await this.#deps.clock.sleep(refreshIntervalMs, signal).catch(() => {});
-      await this.refresh(signal);
+      throw error;
     }
   }
 

@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { type Clock, MemoryBudget, neverAborted, packageRoot, type Random } from "../base/index.ts";
 import type { Logger, Metrics, Tracer } from "../observability/index.ts";
 import { withoutHidden } from "../refs/index.ts";
+import type { MonitorDeps } from "../tasks/index.ts";
 import { uploadArchive } from "./archive/upload-archive.ts";
 import { DiffTreePool } from "./diffs/diff-tree-pool.ts";
 import { negotiatedFetch } from "./fetch/negotiated-fetch.ts";
@@ -76,7 +77,7 @@ export const defaultGitOptions: GitOptions = {
   spawner: "auto",
 };
 
-export interface GitDeps {
+export interface GitDeps extends MonitorDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -122,7 +123,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     };
     const receivePack = new ReceivePack(all, pushDeps);
     const objects = new ObjectReader(all, pool);
-    const diffs = new DiffTreePool({ gate, pool, clock, random: deps.random });
+    const diffs = new DiffTreePool({ gate, pool, clock, random: deps.random, tasks: deps.tasks });
     const output: Git["output"] = (view, command, signal) => commandOutput({ gate, diffs, dir }, view, command, signal);
     const graphs = new GraphReader(output);
     const packer = new Packer(gate);

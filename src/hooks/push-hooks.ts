@@ -1,19 +1,16 @@
 import {
   attribute,
-  type Clock,
   CodedError,
   linkSignals,
   newRequester,
-  type Random,
   type RepositoryName,
   randomHex,
   sharedAbortController,
   shuffle,
   startDeadline,
-  TaskTracker,
 } from "../base/index.ts";
 import type { WriteToClient } from "../git/index.ts";
-import type { Logger } from "../observability/index.ts";
+import { PeriodicTask, type TaskDeps, TaskTracker } from "../tasks/index.ts";
 import type { ExposedObjects, HookedPush, WithDirectories } from "./hooked-push.ts";
 import type { Hooks, RepositoryHooks } from "./hooks.ts";
 import type { Outbox, OutboxEntry, ReadOutboxEntry } from "./outbox.ts";
@@ -32,12 +29,9 @@ export interface HookedRepositories {
   showObjects(repository: RepositoryName, objectDir: string): ExposedObjects | undefined;
 }
 
-export interface PushHooksDeps {
+export interface PushHooksDeps extends TaskDeps {
   readonly hooks: Hooks;
   readonly repositories: HookedRepositories;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
 }
 
 const roundIntervalMs = 60_000;
@@ -62,14 +56,23 @@ interface Delivery {
 
 /** Runs the hooks of pushes, and delivers each push to its listeners at least once. */
 export class PushHooks implements PushNotifier, AsyncDisposable {
+  /** Delivers pending outbox entries. */
+  readonly task: PeriodicTask;
   readonly #deps: PushHooksDeps;
   /** The ids of the outbox entries whose pushes are being committed or delivered. */
   readonly #inFlight = new Set<string>();
-  readonly #deliveries = new TaskTracker();
+  readonly #deliveries: TaskTracker;
   readonly #closing = sharedAbortController();
 
   constructor(deps: PushHooksDeps) {
     this.#deps = { ...deps, logger: deps.logger.child({ part: "hooks" }) };
+    this.#deliveries = new TaskTracker("hook_delivery", deps);
+    const work = (signal: AbortSignal) => this.deliverPending(signal);
+    const failureLog = { message: "cannot notify hooks of earlier pushes now" };
+    this.task = new PeriodicTask(
+      { name: "hook_outbox", intervalMs: roundIntervalMs, firstDelayMs: 0, jitter: 0.5, work, failureLog },
+      this.#deps,
+    );
   }
 
   /** Undefined if the repository has no hooks. Errors: `failed_precondition` if that is not known. */
@@ -99,17 +102,6 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
 
   async notify(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Promise<void> {
     await this.#deliver(entry, hooks, writeToClient).notified;
-  }
-
-  /** Periodically delivers pending outbox entries until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    const { clock, random, logger } = this.#deps;
-    while (!signal.aborted) {
-      await this.deliverPending(signal).catch((error: unknown) => {
-        if (!signal.aborted) logger.warn("cannot notify hooks of earlier pushes now", { error });
-      });
-      await clock.sleep(roundIntervalMs * (0.5 + random.float()), signal).catch(() => {});
-    }
   }
 
   /** Delivers the pushes that hooks have missed, because a process died or because they did not respond. */

@@ -1,5 +1,7 @@
 import { LRUCache } from "lru-cache";
 import { abortable, type Clock, CodedError, sharedAbortController, startDeadline } from "../base/index.ts";
+import type { MonitorDeps } from "../tasks/index.ts";
+import { TaskTracker } from "../tasks/index.ts";
 
 export interface BackgroundJobsOptions {
   /** How long a caller waits. Git-lfs closes a connection that is idle for 30 s. */
@@ -17,10 +19,12 @@ export class BackgroundJobs implements AsyncDisposable {
   readonly #running = new Map<string, Promise<void>>();
   /** Failures that were not reported to a caller yet. */
   readonly #failures = new LRUCache<string, { readonly error: unknown }>({ max: 1000 });
+  readonly #jobs: TaskTracker;
 
-  constructor(options: BackgroundJobsOptions, deps: { readonly clock: Clock }) {
+  constructor(options: BackgroundJobsOptions, deps: { readonly clock: Clock } & MonitorDeps) {
     this.#options = options;
     this.#clock = deps.clock;
+    this.#jobs = new TaskTracker("lfs_upload", deps);
   }
 
   /**
@@ -32,7 +36,7 @@ export class BackgroundJobs implements AsyncDisposable {
     const running = work(this.#stop.signal)
       .catch((error: unknown) => void this.#failures.set(name, { error }))
       .finally(() => this.#running.delete(name));
-    this.#running.set(name, running);
+    this.#running.set(name, this.#jobs.track(running));
     return true;
   }
 
@@ -51,7 +55,7 @@ export class BackgroundJobs implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#stop.abort(new CodedError("node_unavailable", "the node is shutting down"));
-    await Promise.all(this.#running.values());
+    await this.#jobs.settled();
   }
 
   async #wait(running: Promise<void>, signal: AbortSignal): Promise<void> {

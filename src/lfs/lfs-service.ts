@@ -3,6 +3,7 @@ import { type Clock, CodedError, checkRepositoryId, type KnownRepository, type R
 import type { Logger } from "../observability/index.ts";
 import type { ByteRange, ObjectStream } from "../storage/index.ts";
 import { digestOfBytes } from "../storage/index.ts";
+import type { MonitorDeps } from "../tasks/index.ts";
 import { BackgroundJobs } from "./background-jobs.ts";
 import { downloadOf, type NodeLinks, objectError, uploadOf } from "./batch.ts";
 import { DirectUploads, jobName } from "./direct-uploads.ts";
@@ -31,7 +32,7 @@ export interface LfsOptions {
   readonly maxFileBytes: number | undefined;
 }
 
-export interface LfsDeps {
+export interface LfsDeps extends MonitorDeps {
   readonly openLfsStore: OpenLfsStore;
   readonly clock: Clock;
   readonly random: Random;

@@ -1,6 +1,6 @@
 import type { SecureContextOptions } from "node:tls";
-import { type Clock, CodedError, sharedAbortController } from "../base/index.ts";
-import type { Counter, Logger, Metrics } from "../observability/index.ts";
+import type { Counter, Metrics } from "../observability/index.ts";
+import { PeriodicTask, type TaskDeps } from "../tasks/index.ts";
 import { certificateExpiry } from "./certificate-expiry.ts";
 import {
   type CertificateFiles,
@@ -11,9 +11,7 @@ import {
 } from "./certificate-files.ts";
 import type { ClientTls } from "./client-tls.ts";
 
-interface NodeTlsDeps {
-  readonly clock: Clock;
-  readonly logger: Logger;
+interface NodeTlsDeps extends TaskDeps {
   readonly metrics: Metrics;
 }
 
@@ -21,23 +19,26 @@ interface NodeTlsDeps {
 const pollIntervalMs = 1000;
 /** How often the expiry warning is repeated. */
 const expiryWarningIntervalMs = 24 * 3_600_000;
+const failureLog = { level: "error", message: "the new TLS files cannot be used; the old ones stay in use" } as const;
 
 /** A node's certificates, for its listeners and for its calls to other nodes. Reloads the files when they change. */
-export class NodeTls implements Disposable {
+export class NodeTls {
+  /** Reloads the files. Undefined if there are none. */
+  readonly task: PeriodicTask | undefined;
   readonly #options: TlsOptions;
   readonly #deps: NodeTlsDeps;
-  readonly #closed = sharedAbortController();
   readonly #listeners = new Set<() => void>();
   readonly #failedHandshakes: Counter;
   #files: CertificateFiles;
-  /** The last logged reload error, so that it is not logged again. */
-  #lastReloadError = "";
   #expiryCheckedAtMs = Number.NEGATIVE_INFINITY;
 
   private constructor(options: TlsOptions, deps: NodeTlsDeps, files: CertificateFiles) {
     this.#options = options;
     this.#deps = deps;
     this.#files = files;
+    const work = () => this.#reloadIfChanged().finally(() => this.#warnIfExpiring());
+    const hasFiles = Object.values(files).some((text) => text !== undefined);
+    this.task = hasFiles ? new PeriodicTask({ name: "tls_reload", intervalMs: pollIntervalMs, work, failureLog }, deps) : undefined;
     this.#failedHandshakes = deps.metrics.counter(
       "gitaly_tls_failed_handshakes_total",
       "Failed TLS handshakes, for example because the client lacks a certificate or does not trust the node's.",
@@ -50,9 +51,8 @@ export class NodeTls implements Disposable {
 
   /** Errors: `bad_config` if a file cannot be read or used. */
   static async open(options: TlsOptions, deps: NodeTlsDeps): Promise<NodeTls> {
-    const files = await loadCertificateFiles(options);
-    const tls = new NodeTls(options, deps, files);
-    if (Object.values(files).some((text) => text !== undefined)) void tls.#watch();
+    const tls = new NodeTls(options, deps, await loadCertificateFiles(options));
+    tls.#warnIfExpiring();
     return tls;
   }
 
@@ -88,25 +88,6 @@ export class NodeTls implements Disposable {
     this.#listeners.add(listener);
   }
 
-  [Symbol.dispose](): void {
-    this.#closed.abort();
-  }
-
-  async #watch(): Promise<void> {
-    const { clock, logger } = this.#deps;
-    const { signal } = this.#closed;
-    while (!signal.aborted) {
-      this.#warnIfExpiring();
-      await clock.sleep(pollIntervalMs, signal).catch(() => {});
-      if (signal.aborted) return;
-      await this.#reloadIfChanged().catch((error: unknown) => {
-        const reloadError = CodedError.is(error) ? JSON.stringify(error.fields) : String(error);
-        if (reloadError !== this.#lastReloadError) logger.error("the new TLS files cannot be used; the old ones stay in use", { error });
-        this.#lastReloadError = reloadError;
-      });
-    }
-  }
-
   async #reloadIfChanged(): Promise<void> {
     const files = await readCertificateFiles(this.#options);
     const names = (Object.keys(files) as (keyof CertificateFiles)[]).filter((name) => files[name] !== this.#files[name]);
@@ -119,7 +100,6 @@ export class NodeTls implements Disposable {
       const expiry = cert === undefined ? {} : { certificate: certificateExpiry(cert, this.#deps.clock.now()).text };
       this.#deps.logger.info("reloaded the TLS files", { changed: names, ...expiry });
     }
-    this.#lastReloadError = "";
   }
 
   /** Warns once a day if the certificate expires soon. */

@@ -1,4 +1,4 @@
-import { type Clock, CodedError, type LateInit, linkSignals, onePerTurn, sharedAbortController, startDeadline } from "../base/index.ts";
+import { type Clock, CodedError, linkSignals, onePerTurn, sharedAbortController, startDeadline } from "../base/index.ts";
 import { type GitService, Negotiation, type ProgramOutput, RequestSplitter, readArchiveRequest, untilAborted } from "../git/index.ts";
 import type { CallLimits } from "../policy/limits/index.ts";
 import { openForRead, openForWrite } from "./open-for-caller.ts";
@@ -31,7 +31,7 @@ export interface GitSessionsDeps {
 const negotiationTimeoutMs = 600_000;
 const archiveRequestTimeoutMs = 60_000;
 
-export function createGitSessions(repositories: LateInit<Repositories>, { clock, limits }: GitSessionsDeps): GitSessions {
+export function createGitSessions(repositories: () => Repositories, { clock, limits }: GitSessionsDeps): GitSessions {
   const deps = { repositories };
   return {
     async uploadPack(request, stdin) {

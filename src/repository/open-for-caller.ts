@@ -1,9 +1,9 @@
-import { checkRepositoryId, type KnownRepository, type LateInit, type RequestedRepository } from "../base/index.ts";
+import { checkRepositoryId, type KnownRepository, type RequestedRepository } from "../base/index.ts";
 import type { RequestContext } from "../policy/admission/index.ts";
 import type { OpenOptions, Repositories, RepositoryVersion, RepositoryWrite } from "./repositories.ts";
 
 interface OpenDeps {
-  readonly repositories: Pick<LateInit<Repositories>, "value">;
+  readonly repositories: () => Repositories;
 }
 
 /** The context of a request. Callers inside the node need only a signal. */
@@ -20,7 +20,7 @@ export async function openForRead(
   { toWrite = false }: Pick<OpenOptions, "toWrite"> = {},
 ): Promise<RepositoryVersion> {
   const options = { toWrite, toAdvertise: toWrite, maxStaleMs: context.maxStalenessMs, quarantine: name.quarantine };
-  const version = await repositories.value.open(name, context.signal, options);
+  const version = await repositories().open(name, context.signal, options);
   if (name.id !== undefined) await checkId(name, version, version, context);
   context.onOpen?.(version);
   return version;
@@ -28,7 +28,7 @@ export async function openForRead(
 
 /** Begins a write for a request. Errors: those of `openForRead`. */
 export async function openForWrite({ repositories }: OpenDeps, name: KnownRepository, context: OpenContext): Promise<RepositoryWrite> {
-  const write = await repositories.value.write(name, context.signal, context.caller);
+  const write = await repositories().write(name, context.signal, context.caller);
   if (name.id !== undefined) await checkId(name, write.base, write, context);
   return write;
 }

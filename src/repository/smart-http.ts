@@ -1,4 +1,4 @@
-import { type ByteString, type CodedError, type KnownRepository, type LateInit, onePerTurn } from "../base/index.ts";
+import { type ByteString, type CodedError, type KnownRepository, onePerTurn } from "../base/index.ts";
 import type { GitService } from "../git/index.ts";
 import type { CallLimits } from "../policy/limits/index.ts";
 import { type OpenContext, openForRead, openForWrite } from "./open-for-caller.ts";
@@ -34,7 +34,7 @@ export interface SmartHttpDeps {
   readonly limits?: CallLimits;
 }
 
-export function createSmartHttp(repositories: LateInit<Repositories>, { limits }: SmartHttpDeps = {}): SmartHttp {
+export function createSmartHttp(repositories: () => Repositories, { limits }: SmartHttpDeps = {}): SmartHttp {
   const deps = { repositories };
   return {
     async infoRefs(service, request) {

@@ -28,7 +28,7 @@ import {
   testPaths,
 } from "../cluster/index.ts";
 import { type Config, type JoinAddress, type ListenAddress, localGrpcUrl } from "../config/index.ts";
-import { createClusterGuard } from "../gossip/index.ts";
+import { bindUdpTcp, createClusterGuard } from "../gossip/index.ts";
 import { type ListenerAddress, NodeTls } from "../network/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
 import { CloseStack } from "./close-stack.ts";
@@ -63,19 +63,23 @@ interface Finding {
  * runs already, reports its own membership check. Errors: `failed_precondition` with every problem and its remedy.
  */
 export async function checkMembership(config: Config, deps: CheckMembershipDeps, signal: AbortSignal): Promise<string> {
-  using tls = await NodeTls.open(config.tls, deps);
+  const { clock, random, logger, metrics } = deps;
+  const tls = await NodeTls.open(config.tls, deps);
   const credentials = { token: config.auth.token, tls: tls.forCalls };
-  const name = `check-${randomHex(deps.random, 8)}`;
+  const name = `check-${randomHex(random, 8)}`;
   const calls = peerCalls({ ...credentials, self: name, cluster: config.cluster }, deps);
   const targets = joinTargets(config, undefined);
-  const closing = new CloseStack(deps.logger);
+  const closing = new CloseStack(logger);
   try {
-    const stub = await openStubNode({ config, name, targets, credentials }, { ...deps, ...calls, closing }).catch((error: unknown) => {
+    const stub = await openStubNode(
+      { config, name, targets, credentials },
+      { clock, random, logger, metrics, resolve: calls.resolve, closing },
+    ).catch((error: unknown) => {
       if (CodedError.is(error) && "listener" in error.fields) return error;
       throw error;
     });
     if (CodedError.is(stub)) return await queryRunningNode(config, credentials, stub, signal);
-    const inbound = new InboundTest({ ...deps, ...stub });
+    const inbound = new InboundTest({ clock, logger, network: stub.network, own: stub.own });
     const findings = (await Promise.all(targets.map((target) => checkTarget(target, { ...calls, ...stub, inbound }, signal)))).flat();
     const problems = [...new Set(findings.flatMap((finding) => finding.problems))];
     if (problems.length > 0) throw new CodedError("failed_precondition", joinProblems(problems));
@@ -94,6 +98,7 @@ async function openStubNode(
   deps: CheckMembershipDeps & Pick<QueryPeersDeps, "resolve"> & { readonly closing: CloseStack },
 ): Promise<StubNode> {
   const { config, name, targets, credentials } = options;
+  const { clock, random, logger, metrics, resolve } = deps;
   const avoidPorts = reservedPorts(config, targets);
   const listen = (listener: string, wanted: ListenAddress) =>
     listenOnFree(listener, stubAddress(wanted), avoidPorts, (host, port) => acceptConnections(host, port, deps.closing));
@@ -107,13 +112,13 @@ async function openStubNode(
   const guard = createClusterGuard({ clusterId: () => clusterId, requireId: true }, clusterIdCodec);
   const gossip = await openGossip(
     { name, config, wanted: stubAddress(config.gossip), avoidPorts, meta: new Uint8Array() },
-    { ...deps, guard, ownHost: advertisement.host },
+    { clock, random, logger, metrics, resolve, guard, ownHost: advertisement.host, bindGossip: (address) => bindUdpTcp(address, deps) },
   );
   deps.closing.use("gossip", gossip.member, (member) => member.destroy());
   return {
     own: new NodeEndpoints({ ...gossip, name, supportsProbe: false }, advertisement, () => {}),
     bound: { grpc, grpcs, gossip: { host: config.gossip.host, port: gossip.boundPort } },
-    network: peerNetwork(credentials, { resolve: deps.resolve, ping: (to, ping) => gossip.member.ping(to, ping) }),
+    network: peerNetwork(credentials, { resolve, ping: (to, ping) => gossip.member.ping(to, ping) }),
   };
 }
 

@@ -1,4 +1,6 @@
+import { sharedAbortController } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
+import type { PeriodicTask } from "../tasks/index.ts";
 
 /** Closes what a node has opened, in reverse order. If one component fails to close, the others are still closed. */
 export class CloseStack {
@@ -15,6 +17,16 @@ export class CloseStack {
     return part;
   }
 
+  /** Runs a task until its turn comes to close. */
+  run(task: PeriodicTask): void {
+    const stop = sharedAbortController();
+    const stopped = task.run(stop.signal);
+    this.use(task.name, stop, () => {
+      stop.abort();
+      return stopped;
+    });
+  }
+
   /** Closes everything. A later call closes the parts that were added since. */
   async close(): Promise<void> {
     for (let entry = this.#entries.pop(); entry; entry = this.#entries.pop()) {
@@ -29,3 +41,6 @@ export class CloseStack {
 
 /** The third argument of `use` for a part that is `AsyncDisposable`. */
 export const disposeAsync = (part: AsyncDisposable): PromiseLike<void> => part[Symbol.asyncDispose]();
+
+/** The same for a part that is `Disposable`. */
+export const dispose = (part: Disposable): void => part[Symbol.dispose]();

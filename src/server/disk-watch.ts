@@ -1,10 +1,11 @@
 import { stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { abortable, type Clock, CodedError, sharedAbortController } from "../base/index.ts";
+import { abortable, CodedError, sharedAbortController } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
 import type { DiskSpace } from "../grpc/services/index.ts";
-import type { Gauge, Logger, Metrics } from "../observability/index.ts";
+import type { Gauge, Metrics } from "../observability/index.ts";
+import { PeriodicTask, type TaskDeps } from "../tasks/index.ts";
 
 export interface DiskWatchOptions {
   /** The directories whose disks are watched, by their names in metrics. */
@@ -13,9 +14,7 @@ export interface DiskWatchOptions {
   readonly cacheDir: string;
 }
 
-export interface DiskWatchDeps {
-  readonly clock: Clock;
-  readonly logger: Logger;
+export interface DiskWatchDeps extends TaskDeps {
   readonly metrics: Metrics;
   /** Bytes that the cache can free. */
   readonly cacheBytes: () => number;
@@ -41,17 +40,22 @@ export class DiskWatch implements AsyncDisposable {
   readonly #free: Gauge;
   readonly #size: Gauge;
   readonly #stop = sharedAbortController();
-  readonly #unreadable = new Set<string>();
   readonly #last = new Map<string, DiskSpace>();
-  readonly #loops: readonly Promise<void>[];
+  readonly #stopped: readonly Promise<void>[];
 
   constructor(options: DiskWatchOptions, deps: DiskWatchDeps) {
     this.#options = options;
     this.#deps = deps;
     this.#free = deps.metrics.gauge("gitaly_disk_room_bytes", "Free bytes on a disk, including what the cache can evict there", ["disk"]);
     this.#size = deps.metrics.gauge("gitaly_disk_size_bytes", "Size of a disk", ["disk"]);
-    // One loop per disk, so that a hung disk does not block the others.
-    this.#loops = [...options.dirs].map(([disk, dir]) => this.#run(disk, dir, this.#stop.signal));
+    // One task per disk, so that a hung disk does not block the others.
+    this.#stopped = [...options.dirs].map(([disk, dir]) => {
+      const work = (signal: AbortSignal) => abortable(this.#measure(disk, dir), signal);
+      const failureLog = { message: "the free space on a disk is unknown" };
+      return new PeriodicTask({ name: `disk_check:${disk.replace(" ", ":")}`, intervalMs, firstDelayMs: 0, work, failureLog }, deps).run(
+        this.#stop.signal,
+      );
+    });
   }
 
   /** The disks whose last measurement succeeded. */
@@ -61,18 +65,11 @@ export class DiskWatch implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#stop.abort(new CodedError("cancelled", "the disks are no longer watched"));
-    await Promise.all(this.#loops);
-  }
-
-  async #run(disk: string, dir: string, signal: AbortSignal): Promise<void> {
-    while (!signal.aborted) {
-      await abortable(this.#measure(disk, dir), signal).catch(() => {});
-      await this.#deps.clock.sleep(intervalMs, signal).catch(() => {});
-    }
+    await Promise.all(this.#stopped);
   }
 
   async #measure(disk: string, dir: string): Promise<void> {
-    const { cacheBytes, logger } = this.#deps;
+    const { cacheBytes } = this.#deps;
     try {
       const { bavail, blocks, bsize } = await statfs(dir);
       const [own, cache] = await Promise.all([stat(dir), stat(this.#options.cacheDir).catch(() => undefined)]);
@@ -81,11 +78,9 @@ export class DiskWatch implements AsyncDisposable {
       this.#free.set(roomBytes, { disk });
       this.#size.set(sizeBytes, { disk });
       this.#last.set(disk, { name: disk, roomBytes, sizeBytes });
-      this.#unreadable.delete(disk);
     } catch (error) {
       this.#last.delete(disk);
-      if (!this.#unreadable.has(disk)) logger.warn("the free space on a disk is unknown", { disk, dir, error });
-      this.#unreadable.add(disk);
+      throw error;
     }
   }
 }

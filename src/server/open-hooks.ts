@@ -23,7 +23,7 @@ export async function openHooks({ hooks, gitlab }: Pick<Config, "hooks" | "gitla
       webhooks: Object.keys(urls).length > 0 ? { urls, secret: hooks.webhookSecret } : undefined,
       gitlab: gitlab && (await gitlabOptions(gitlab)),
     },
-    { ...deps, post: postJson },
+    { git: deps.git, clock: deps.clock, logger: deps.logger, tracer: deps.tracer, post: postJson },
   );
 }
 

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { type Clock, CodedError, type LateInit, type RepositoryName } from "../base/index.ts";
+import { type Clock, CodedError, type RepositoryName } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
 import type { ServicesDeps } from "../grpc/services/index.ts";
 import { GitlabLfs } from "../hooks/index.ts";
@@ -14,16 +14,16 @@ import { gitlabOptions } from "./open-hooks.ts";
 export function openLfsService(
   { lfs }: Config,
   openLfsStore: OpenLfsStore,
-  { clock, random, logger, dataDir, closing }: NodeParts,
+  { clock, random, logger, tasks, dataDir, closing }: NodeParts,
 ): LfsService {
   const options = { inboxDir: join(dataDir, "lfs"), maxFileBytes: lfs.maxFileBytes };
-  return closing.use("large files", new LfsService(options, { openLfsStore, clock, random, logger }), disposeAsync);
+  return closing.use("large files", new LfsService(options, { openLfsStore, clock, random, logger, tasks }), disposeAsync);
 }
 
 /** Finds LFS objects for archives: in the repository's own LFS store, then at GitLab. Errors: `bad_config`. */
 export async function lfsObjectFinder(
   config: Pick<Config, "gitlab">,
-  service: LateInit<LfsService>,
+  service: () => LfsService,
   clock: Clock,
 ): Promise<ServicesDeps["openLfsObject"]> {
   const gitlab = config.gitlab && new GitlabLfs(await gitlabOptions(config.gitlab), { get: startDownload, clock });
@@ -34,13 +34,13 @@ export async function lfsObjectFinder(
 }
 
 async function openOwn(
-  service: LateInit<LfsService>,
+  service: () => LfsService,
   name: RepositoryName,
   sha256: string,
   signal: AbortSignal,
 ): Promise<LfsObject | undefined> {
   try {
-    const file = await service.value.open(name, sha256, signal);
+    const file = await service().open(name, sha256, signal);
     return { sizeBytes: file.sizeBytes, content: contentOf(file) };
   } catch (error) {
     if (CodedError.is(error, "not_found")) return undefined;

@@ -82,19 +82,20 @@ async function checkStore(config: Config): Promise<string> {
   await using store = await openObjectStore(url, parts, { create: !isMarked(dataDir) }).catch((cause: unknown) => {
     throw new Error(redactStoreUrl(url), { cause });
   });
+  const storeDeps = { clock: systemClock, random: systemRandom, store };
   // The probe has its own deadline, after which it reports the store's last error.
-  const health = await probeStore({ ...parts, store }, { probeTimeoutMs: checkTimeoutMs }, neverAborted);
+  const health = await probeStore(storeDeps, { probeTimeoutMs: checkTimeoutMs }, neverAborted);
   if (health.state !== "proven") {
     throw new CodedError(health.code ?? "failed_precondition", `${redactStoreUrl(url)} is ${health.state}: ${health.message}`);
   }
   using deadline = startDeadline(systemClock, checkTimeoutMs);
   // Refuses what a node refuses: an unfinished copy, the wrong key layout, or the store that it has moved from.
-  const identity = await readStoreIdentity({ ...parts, store }, deadline.signal);
+  const identity = await readStoreIdentity(storeDeps, deadline.signal);
   if (identity) checkNotMovedFrom(dataDir, identity.clusterId);
   // On Google and Azure, signing can need a role of its own.
   const signsUrls = config.lfs.signedUrls || config.objectStorage.publicUrl !== undefined;
   if (signsUrls && store.direct) await abortable(store.direct.signDownload("cluster-id", checkTimeoutMs), deadline.signal);
-  const storeTime = await readStoreTime({ ...parts, store }, deadline.signal);
+  const storeTime = await readStoreTime(storeDeps, deadline.signal);
   const skew = describeClockSkew(storeTime() - systemClock.now());
   return `${redactStoreUrl(url)} creates only once, reads what was written and lists in order${skew === undefined ? "" : `, but ${skew}`}`;
 }
@@ -132,7 +133,7 @@ async function checkDatabaseTopology({ database: { url, replicas, discovery, bal
   };
   await using database = await createLoadBalancer(
     { ...balancer, primary: url, replicas, ...(discovery && { discovery }) },
-    { ...parts, logger },
+    { clock: systemClock, random: systemRandom, logger },
   );
   if (failure) throw new Error("database.discovery", { cause: failure.error });
   const known = new Set(serverNames(url, replicas));

@@ -1,10 +1,12 @@
-import { abortable, CodedError, packageVersion, sharedAbortController, startDeadline } from "../base/index.ts";
-import { persistPorts } from "../cluster/index.ts";
+import { abortable, CodedError, deferred, packageVersion, sharedAbortController, startDeadline } from "../base/index.ts";
+import { type NodeStatus, persistPorts } from "../cluster/index.ts";
 import type { Config } from "../config/index.ts";
-import type { DrainProgress } from "../grpc/services/index.ts";
+import type { TaskMonitor } from "../tasks/index.ts";
 import type { GitalyServer } from "./gitaly-server.ts";
+import type { Advertisement } from "./listeners/advertisement.ts";
+import type { Listeners } from "./listeners/listeners.ts";
+import type { NodeMode, NodePresence } from "./node-mode.ts";
 import type { NodeParts } from "./node-parts.ts";
-import type { NodePresence } from "./node-presence.ts";
 import { writeReadyFile } from "./ready-file.ts";
 
 const stopped = () => new CodedError("node_unavailable", "the node is stopping");
@@ -16,41 +18,51 @@ const writesPollMs = 20;
 /** A drain waits for its peers' confirmation for a quarter of `graceful_restart_timeout`, within these bounds. */
 const confirmTimeoutMs = { min: 2000, max: 10_000 };
 
-/** Opens what a node serves; see `startClustered`. */
-export type StartNode = (config: Config, parts: NodeParts, signal: AbortSignal) => Promise<NodePresence>;
+interface RunningNodeDeps {
+  readonly parts: NodeParts;
+  readonly mode: NodeMode;
+  readonly listeners: Listeners;
+  readonly advertisement: Advertisement;
+}
 
 /** A node whose listeners accept connections. Starts, serves, and drains. */
 export class RunningNode implements GitalyServer {
   readonly closed: Promise<void>;
   readonly #config: Config;
   readonly #parts: NodeParts;
+  readonly #mode: NodeMode;
+  readonly #listeners: Listeners;
+  readonly #advertisement: Advertisement;
   /** Aborts the start and the background work. */
   readonly #stop = sharedAbortController();
   /** Aborts the waits of a drain. */
   readonly #forceStop = sharedAbortController();
   readonly #ready: Promise<void>;
-  #settleClosed: { resolve: () => void; reject: (error: unknown) => void } = { resolve: () => {}, reject: () => {} };
-  #presence: NodePresence | undefined;
+  readonly #closed = deferred();
+  #tasksEnded: Promise<void> = Promise.resolve();
   #failure: { readonly error: unknown } | undefined;
   #draining: Promise<void> | undefined;
   #destroying: Promise<void> | undefined;
   #finishing: Promise<void> | undefined;
 
-  constructor(config: Config, start: StartNode, parts: NodeParts) {
+  constructor(config: Config, { parts, mode, listeners, advertisement }: RunningNodeDeps) {
     this.#config = config;
     this.#parts = parts;
-    this.closed = new Promise((resolve, reject) => {
-      this.#settleClosed = { resolve, reject };
+    this.#mode = mode;
+    this.#listeners = listeners;
+    this.#advertisement = advertisement;
+    this.closed = this.#closed.promise.then(() => {
+      if (this.#failure) throw this.#failure.error;
     });
     this.closed.catch(() => {});
-    this.#ready = this.#start(start, this.#stop.signal);
+    this.#ready = this.#start(this.#stop.signal);
     this.#ready.catch((error) => this.#fail(error));
   }
 
   get info(): GitalyServer["info"] {
-    const { name, dataDir, listeners } = this.#parts;
-    const { grpcAddress, httpAddress, grpcsAddress, httpsAddress } = listeners.advertisement.current;
-    const membershipProblems = this.#presence?.membershipProblems ?? [];
+    const { name, dataDir } = this.#parts;
+    const { grpcAddress, httpAddress, grpcsAddress, httpsAddress } = this.#advertisement.current;
+    const membershipProblems = this.#mode.presence?.membershipProblems ?? [];
     return {
       node: name,
       pid: process.pid,
@@ -61,21 +73,28 @@ export class RunningNode implements GitalyServer {
       ...(grpcsAddress === undefined ? {} : { grpcs: grpcsAddress }),
       ...(httpsAddress === undefined ? {} : { https: httpsAddress }),
       ...(membershipProblems.length === 0 ? {} : { membershipProblems }),
-      gossip: this.#presence?.gossipAddress ?? "",
-      clusterId: this.#presence?.clusterId ?? "",
+      gossip: this.#mode.presence?.gossipAddress ?? "",
+      clusterId: this.#mode.presence?.clusterId ?? "",
       storages: this.#config.storages,
       processes: [],
     };
   }
 
-  /** The base URL for git on this node. */
-  get httpUrl(): string {
-    return this.#parts.listeners.advertisement.current.httpUrl;
+  get status(): NodeStatus {
+    return this.#parts.status;
   }
 
-  /** Undefined while the node starts. */
-  get presence(): NodePresence | undefined {
-    return this.#presence;
+  get tasks(): TaskMonitor {
+    return this.#parts.tasks;
+  }
+
+  get isStarting(): boolean {
+    return this.#parts.status.state === "warming" && !this.#stop.signal.aborted;
+  }
+
+  /** gRPC writes and HTTP requests in flight. */
+  get runningRequests(): number {
+    return this.#listeners.rpc.runningWrites + this.#listeners.gateway.runningRequests;
   }
 
   whenReady(signal: AbortSignal): Promise<void> {
@@ -95,14 +114,6 @@ export class RunningNode implements GitalyServer {
     return this.#draining;
   }
 
-  /** The drain is done once no call is running. */
-  get drainProgress(): DrainProgress {
-    const { status, listeners } = this.#parts;
-    const { drainStep: step = "hand_over", unconfirmedPeers } = status;
-    const runningCalls = listeners.rpc.runningCalls + listeners.gateway.runningRequests;
-    return { step: step === "finish_calls" && runningCalls === 0 ? "done" : step, runningCalls, unconfirmedPeers };
-  }
-
   destroy(): Promise<void> {
     this.#destroying ??= this.#destroy();
     return this.#destroying;
@@ -112,10 +123,9 @@ export class RunningNode implements GitalyServer {
     await this.destroy();
   }
 
-  async #start(start: StartNode, signal: AbortSignal): Promise<void> {
-    const presence = await start(this.#config, this.#parts, signal);
-    this.#presence = presence;
-    for (const work of presence.background) work.catch((error) => this.#fail(error));
+  async #start(signal: AbortSignal): Promise<void> {
+    const presence = await this.#mode.start(signal, this.#advertisement);
+    this.#tasksEnded = presence.runTasks(signal).catch((error: unknown) => this.#fail(error));
     // A node that was stopped meanwhile never becomes ready.
     signal.throwIfAborted();
     this.#parts.status.serves = true;
@@ -124,12 +134,12 @@ export class RunningNode implements GitalyServer {
   }
 
   #becomeReady(presence: NodePresence): void {
-    const { status, listeners, dataDir, logger } = this.#parts;
+    const { status, dataDir, logger } = this.#parts;
     status.state = "ready";
     status.waitingFor = "";
     presence.announce("ready");
     try {
-      const { bound } = listeners.advertisement;
+      const { bound } = this.#advertisement;
       persistPorts(dataDir, { grpc: bound.grpc?.port, http: bound.http.port, gossip: presence.gossipPort });
     } catch (error) {
       // A node on a full disk can still serve reads.
@@ -143,7 +153,7 @@ export class RunningNode implements GitalyServer {
   }
 
   async #drain(): Promise<void> {
-    const { clock, status, listeners, logger } = this.#parts;
+    const { clock, status, logger } = this.#parts;
     const { drainLingerMs, gracefulRestartTimeoutMs } = this.#config;
     const wasReady = status.state === "ready";
     logger.info("draining");
@@ -153,7 +163,7 @@ export class RunningNode implements GitalyServer {
       await Promise.allSettled([this.#ready]);
     }
     status.drainStep = "hand_over";
-    const presence = this.#presence;
+    const presence = this.#mode.presence;
     // Running calls continue during the hand-over, and get the remaining time.
     let remainingMs = gracefulRestartTimeoutMs;
     if (wasReady && presence) {
@@ -169,7 +179,7 @@ export class RunningNode implements GitalyServer {
     {
       using deadline = startDeadline(clock, remainingMs, this.#forceStop.signal);
       if (this.#config.gitlab) await this.#waitForWrites(remainingMs / 2, deadline.signal);
-      await Promise.allSettled([listeners.rpc.close(deadline.signal), listeners.gateway.close(deadline.signal)]);
+      await Promise.allSettled([this.#listeners.rpc.close(deadline.signal), this.#listeners.gateway.close(deadline.signal)]);
     }
     if (presence) {
       using deadline = startDeadline(clock, leaveTimeoutMs, this.#forceStop.signal);
@@ -183,9 +193,10 @@ export class RunningNode implements GitalyServer {
 
   /** Keeps the listeners open until no write runs, because GitLab calls back before it accepts one. Gives up after `timeoutMs`. */
   async #waitForWrites(timeoutMs: number, signal: AbortSignal): Promise<void> {
-    const { clock, listeners } = this.#parts;
+    const { clock } = this.#parts;
     using deadline = startDeadline(clock, timeoutMs, signal);
-    while (listeners.rpc.runningWrites > 0 && !deadline.signal.aborted) await clock.sleep(writesPollMs, deadline.signal).catch(() => {});
+    while (this.#listeners.rpc.runningWrites > 0 && !deadline.signal.aborted)
+      await clock.sleep(writesPollMs, deadline.signal).catch(() => {});
   }
 
   async #leaveRing(presence: NodePresence): Promise<void> {
@@ -199,10 +210,9 @@ export class RunningNode implements GitalyServer {
   }
 
   async #destroy(): Promise<void> {
-    const { listeners } = this.#parts;
     this.#stop.abort(stopped());
     this.#forceStop.abort(stopped());
-    await Promise.allSettled([listeners.rpc.destroy(), listeners.gateway.destroy(), this.#presence?.destroy()]);
+    await Promise.allSettled([this.#listeners.rpc.destroy(), this.#listeners.gateway.destroy(), this.#mode.presence?.destroy()]);
     await this.#finish();
   }
 
@@ -216,10 +226,9 @@ export class RunningNode implements GitalyServer {
     this.#stop.abort(stopped());
     // The start launches the background work, so await it first.
     await Promise.allSettled([this.#ready]);
-    await Promise.allSettled(this.#presence?.background ?? []);
+    await this.#tasksEnded;
     await this.#parts.closing.close();
-    if (this.#failure) this.#settleClosed.reject(this.#failure.error);
-    else this.#settleClosed.resolve();
+    this.#closed.resolve();
   }
 
   /** Closes the node after an error that it cannot recover from. `closed` rejects with that error. */

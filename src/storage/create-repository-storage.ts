@@ -10,6 +10,7 @@ import {
 } from "../base/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
 import type { ProtectionChange } from "../refs/index.ts";
+import type { MonitorDeps } from "../tasks/index.ts";
 import { type FetchOptions, fetchArtifactFile } from "./artifacts/fetch-artifact.ts";
 import { mergeStoredRefTables } from "./artifacts/merge-ref-tables.ts";
 import type { RefTableFiles } from "./artifacts/ref-table-files.ts";
@@ -96,7 +97,11 @@ const defaultRepositoryStorageOptions: Omit<RepositoryStorageOptions, "writer"> 
   epochMs: 24 * 60 * 60_000,
 };
 
-export interface RepositoryStorageDeps extends Pick<GenerationReaderDeps, "gathered">, Pick<SlotDeps, "onWritten">, LostRecordsDeps {
+export interface RepositoryStorageDeps
+  extends Pick<GenerationReaderDeps, "gathered">,
+    Pick<SlotDeps, "onWritten">,
+    LostRecordsDeps,
+    MonitorDeps {
   /** Owned by the caller, who disposes it after the storage. */
   readonly store: ObjectStore;
   readonly clock: Clock;

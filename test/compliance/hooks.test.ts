@@ -30,9 +30,9 @@ const startInObjectStore: StartHooked = async (options = {}, after) => {
     hooks: { customHooksDir: commonDir, ...options },
     nodes: new Map([["n1", !after]]),
   });
-  const repositories = node.deps.repositories.value as ClusteredRepositories;
+  const repositories = node.deps.repositories() as ClusteredRepositories;
   const stopping = new AbortController();
-  const telling = repositories.runHookOutbox(stopping.signal);
+  const telling = repositories.hookOutbox?.run(stopping.signal);
   const stop = async () => {
     stopping.abort();
     await telling;

@@ -23,7 +23,7 @@ async function startInObjectStore(): Promise<RepositoriesUnderTest> {
   const dir = await tempDir();
   const node = await startServicesNode(dir.path);
   return {
-    repositories: node.deps.repositories.value,
+    repositories: node.deps.repositories(),
     url: node.url,
     lists: false,
     [Symbol.asyncDispose]: async () => {

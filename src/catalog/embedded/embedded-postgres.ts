@@ -11,6 +11,8 @@ import {
   systemRandom,
 } from "../../base/index.ts";
 import { type Logger, silentLogger } from "../../observability/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
+import { PeriodicTask } from "../../tasks/index.ts";
 import { attach, countUsers, detach } from "./attachments.ts";
 import { locateBinaries } from "./binaries.ts";
 import { databaseUser, readPassword } from "./data-directory.ts";
@@ -30,7 +32,7 @@ export interface EmbeddedPostgresOptions {
 }
 
 /** Collaborators; each has a default. */
-export interface EmbeddedPostgresDeps {
+export interface EmbeddedPostgresDeps extends MonitorDeps {
   readonly clock?: Clock;
   readonly random?: Random;
   readonly logger?: Logger;
@@ -66,7 +68,7 @@ export async function startEmbeddedPostgres(
   using deadline = startDeadline(clock, options.startTimeoutMs ?? 60_000, signal);
   try {
     const note = await attachUnderLock(layout, launcher, deadline.signal);
-    return new Embedded(layout, note, options.watchIntervalMs ?? 1000, launcher, await readPassword(layout));
+    return new Embedded(layout, note, options.watchIntervalMs ?? 1000, { ...launcher, tasks: deps.tasks }, await readPassword(layout));
   } catch (error) {
     await stopUnused(layout, launcher, () => countUsers(layout)).catch((cause) =>
       logger.debug("embedded database not stopped after a failed start", { cause }),
@@ -93,12 +95,22 @@ class Embedded implements EmbeddedPostgres {
   readonly #watch: Promise<void>;
   #disposed: Promise<void> | undefined;
 
-  constructor(layout: Layout, note: { name: string; port: number }, watchIntervalMs: number, deps: PostmasterDeps, password: string) {
+  constructor(
+    layout: Layout,
+    note: { name: string; port: number },
+    watchIntervalMs: number,
+    deps: PostmasterDeps & MonitorDeps,
+    password: string,
+  ) {
     this.#layout = layout;
     this.#note = note;
     this.#deps = deps;
     this.#password = password;
-    this.#watch = this.#keepRunning(watchIntervalMs, this.#stop.signal);
+    const work = (signal: AbortSignal) => this.#restartIfDown(signal);
+    const failureLog = { level: "error", message: "cannot restart the embedded database" } as const;
+    this.#watch = new PeriodicTask({ name: "embedded_database", intervalMs: watchIntervalMs, work, failureLog }, deps).run(
+      this.#stop.signal,
+    );
   }
 
   get directory(): string {
@@ -124,19 +136,11 @@ class Embedded implements EmbeddedPostgres {
     await leave();
   }
 
-  async #keepRunning(intervalMs: number, signal: AbortSignal): Promise<void> {
-    while (!signal.aborted) {
-      await this.#deps.clock.sleep(intervalMs, signal).catch(() => {});
-      if (signal.aborted) return;
-      try {
-        if ((await runningPort(this.#layout)) !== undefined) continue;
-        const port = await ensureRunning(this.#layout, this.#deps, signal);
-        this.#deps.logger.warn("embedded database restarted", { port, moved: port !== this.#note.port });
-        this.#note.port = port;
-      } catch (error) {
-        if (!signal.aborted) this.#deps.logger.error("cannot restart the embedded database", { error });
-      }
-    }
+  async #restartIfDown(signal: AbortSignal): Promise<void> {
+    if ((await runningPort(this.#layout)) !== undefined) return;
+    const port = await ensureRunning(this.#layout, this.#deps, signal);
+    this.#deps.logger.warn("embedded database restarted", { port, moved: port !== this.#note.port });
+    this.#note.port = port;
   }
 }
 

@@ -1,18 +1,7 @@
-import {
-  abortable,
-  backoffMs,
-  type Clock,
-  CodedError,
-  type Deferred,
-  deferred,
-  errnoOf,
-  neverAborted,
-  type Random,
-  sharedAbortController,
-  startDeadline,
-} from "../../base/index.ts";
+import { backoffMs, CodedError, errnoOf, neverAborted, sharedAbortController, startDeadline, withJitter } from "../../base/index.ts";
 import type { LoadBalancer } from "../../db/index.ts";
-import type { Counter, Logger, Metrics } from "../../observability/index.ts";
+import type { Counter, Metrics } from "../../observability/index.ts";
+import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import { beginFullPass, coverChanges, forgetCoverage, readCoverage, saveFullPass } from "./coverage.ts";
 import { claimMark, endMark, type Holder, type ReconcileMark, readMark, renewMark } from "./mark.ts";
 import { type ReconcileCounts, type ReconcileOptions, reconcile } from "./reconcile.ts";
@@ -48,13 +37,10 @@ const defaultReconcilerOptions: Omit<ReconcilerOptions, keyof RequiredReconciler
   concurrency: 4,
 };
 
-export interface ReconcilerDeps {
+export interface ReconcilerDeps extends TaskDeps {
   readonly database: LoadBalancer;
   readonly source: RepositorySource;
   readonly changes: ChangeSource;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
   readonly metrics: Metrics;
   /** Called at each look with whether the catalog belongs to another cluster. */
   readonly onOwner?: (isForeign: boolean) => void;
@@ -78,13 +64,15 @@ export class Reconciler implements AsyncDisposable {
   readonly #deps: ReconcilerDeps;
   readonly #repairs: Counter;
   readonly #stop = sharedAbortController();
-  readonly #loop: Promise<void>;
-  #wake: Deferred = deferred();
+  readonly #task: PeriodicTask;
+  readonly #stopped: Promise<void>;
+  /** Runs in a row that had to wait for another process. */
+  #postponed = 0;
   /** By the monotonic clock. Changes before this time may be missing in the catalog. */
   #requestedAtMs: number;
   #finishedAtMs: number | undefined;
-  /** The last warning, so that it is logged only once. */
-  #lastWarning = "";
+  /** Whether the catalog belonged to another cluster at the last look. */
+  #isForeign = false;
 
   constructor(options: Partial<ReconcilerOptions> & RequiredReconcilerOptions, deps: ReconcilerDeps) {
     this.#options = { ...defaultReconcilerOptions, ...options };
@@ -102,56 +90,61 @@ export class Reconciler implements AsyncDisposable {
       [],
       (gauge) => gauge.set(this.#finishedAtMs === undefined ? Number.NaN : (deps.clock.monotonic() - this.#finishedAtMs) / 1000),
     );
-    this.#loop = this.#run(this.#stop.signal);
+    const retry = { firstMs: 2 * firstRetryMs, maxMs: this.#options.lookIntervalMs };
+    this.#task = new PeriodicTask(
+      {
+        name: "catalog_reconciliation",
+        work: (signal) => this.#look(signal),
+        intervalMs: () => (this.#postponed === 0 ? retry.maxMs : backoffMs(this.#postponed, retry.firstMs, retry.maxMs)),
+        firstDelayMs: gatherMs,
+        jitter: 0.5,
+        retry,
+        failureLog: { message: "cannot compare the catalog with the object store; will retry" },
+      },
+      deps,
+    );
+    this.#stopped = this.#task.run(this.#stop.signal);
   }
 
   /** Requests a comparison soon, because changes may be missing in the catalog. */
   ask(): void {
     this.#requestedAtMs = this.#deps.clock.monotonic();
-    this.#wake.resolve();
+    this.#task.wake(withJitter(gatherMs, "centered", this.#deps.random));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#stop.abort(new CodedError("node_unavailable", "the node is stopping"));
-    await this.#loop;
+    await this.#stopped;
   }
 
-  async #run(signal: AbortSignal): Promise<void> {
-    const { clock, random, logger } = this.#deps;
-    const { lookIntervalMs } = this.#options;
-    for (let waitMs = gatherMs, failures = 0; ; ) {
-      await this.#pause(waitMs * (0.5 + random.float()), signal);
-      if (signal.aborted) return;
-      try {
-        await this.compareIfDue(signal);
-        failures = 0;
-      } catch (error) {
-        if (signal.aborted) return;
-        if (CodedError.is(error, "conflict") || errnoOf(error) === undefinedTable || errnoOf(error) === undefinedColumn)
-          logger.debug("catalog reconciliation postponed", { error });
-        else this.#warnOnce("cannot compare the catalog with the object store; will retry", { error });
-        // While the database was unavailable, a full queue may have dropped changes.
-        if (!CodedError.is(error, "conflict")) this.#requestedAtMs = clock.monotonic();
-        failures++;
-      }
-      waitMs = failures === 0 ? lookIntervalMs : backoffMs(failures, 2 * firstRetryMs, lookIntervalMs);
+  async #look(signal: AbortSignal): Promise<void> {
+    const { clock, logger } = this.#deps;
+    try {
+      await this.compareIfDue(signal);
+      this.#postponed = 0;
+    } catch (error) {
+      const isConflict = CodedError.is(error, "conflict");
+      // While the database was unavailable, a full queue may have dropped changes.
+      if (!isConflict) this.#requestedAtMs = clock.monotonic();
+      if (!isConflict && errnoOf(error) !== undefinedTable && errnoOf(error) !== undefinedColumn) throw error;
+      logger.debug("catalog reconciliation postponed", { error });
+      this.#postponed++;
     }
   }
 
-  /** One step of the periodic loop. Errors: those of `reconcile`, `conflict`. */
+  /** One run of the periodic task. Errors: those of `reconcile`, `conflict`. */
   async compareIfDue(signal: AbortSignal): Promise<void> {
     const { database, clock } = this.#deps;
     const { clusterId, node, leaseMs } = this.#options;
     const mark = await readMark(database, signal);
     const isForeign = mark !== undefined && mark.clusterId !== clusterId;
     this.#deps.onOwner?.(isForeign);
-    if (isForeign) {
-      this.#warnOnce("the catalog belongs to another cluster and is not compared; see gitaly catalog rebuild", {
-        theirs: mark.clusterId,
-        ours: clusterId,
-      });
-      return;
+    if (isForeign && !this.#isForeign) {
+      const fields = { theirs: mark.clusterId, ours: clusterId };
+      this.#deps.logger.warn("the catalog belongs to another cluster and is not compared; see gitaly catalog rebuild", fields);
     }
+    this.#isForeign = isForeign;
+    if (isForeign) return;
     if (!this.#deps.changes.areComplete()) await forgetCoverage(database, signal);
     const nowMs = clock.monotonic();
     if (mark?.finishedAgeMs !== undefined) this.#finishedAtMs = nowMs - mark.finishedAgeMs;
@@ -178,7 +171,6 @@ export class Reconciler implements AsyncDisposable {
       await coverChanges(database, by.holder, signal);
       whole = true;
       this.#finishedAtMs = clock.monotonic();
-      this.#lastWarning = "";
     } finally {
       const differences = results.flatMap((result) => (counts && counts[result] > 0 ? [{ result, count: counts[result] }] : []));
       for (const { result, count } of differences) this.#repairs.add(count, { result });
@@ -200,23 +192,6 @@ export class Reconciler implements AsyncDisposable {
     await beginFullPass(database, holder, signal);
     if (!changes.areComplete()) await forgetCoverage(database, signal);
     return { changed: [], after: "" };
-  }
-
-  /** Waits for `ms`, or less if a comparison is requested. */
-  async #pause(ms: number, signal: AbortSignal): Promise<void> {
-    const { clock, random } = this.#deps;
-    using patience = startDeadline(clock, ms, signal);
-    const asked = await abortable(this.#wake.promise, patience.signal).then(
-      () => true,
-      () => false,
-    );
-    if (asked) await clock.sleep(gatherMs * (0.5 + random.float()), signal).catch(() => {});
-    this.#wake = deferred();
-  }
-
-  #warnOnce(message: string, fields: Readonly<Record<string, unknown>>): void {
-    if (this.#lastWarning !== message) this.#deps.logger.warn(message, fields);
-    this.#lastWarning = message;
   }
 }
 

@@ -1,10 +1,8 @@
-import { abortable, type Clock, startDeadline } from "../../base/index.ts";
-import type { Logger } from "../../observability/index.ts";
+import { abortable, startDeadline } from "../../base/index.ts";
+import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import type { NodeStatus } from "../node-status.ts";
 
-export interface CacheWatchDeps {
-  readonly clock: Clock;
-  readonly logger: Logger;
+export interface CacheWatchDeps extends TaskDeps {
   readonly status: NodeStatus;
   /** Why the cache cannot store repositories now; "" when it can. Never rejects. */
   readonly probe: () => Promise<string>;
@@ -16,16 +14,17 @@ const timeoutMs = 9000;
 
 /** Writes to `status` whether the cache can store repositories. */
 export class CacheWatch {
+  readonly task: PeriodicTask;
   readonly #deps: CacheWatchDeps;
   /** A check on a hung disk holds a thread, so no second one starts. */
   #pending: Promise<string> | undefined;
 
   constructor(deps: CacheWatchDeps) {
     this.#deps = deps;
+    this.task = new PeriodicTask({ name: "cache_check", intervalMs, work: (signal) => this.#check(signal) }, deps);
   }
 
-  /** Checks once. Never rejects. */
-  async check(signal: AbortSignal): Promise<void> {
+  async #check(signal: AbortSignal): Promise<void> {
     const { clock, logger, status } = this.#deps;
     this.#pending ??= this.#deps.probe().finally(() => {
       this.#pending = undefined;
@@ -37,14 +36,5 @@ export class CacheWatch {
     if (signal.aborted) return;
     if (error !== "" && status.cacheError === "") logger.error("the cache can take no repositories", { reason: error });
     status.cacheError = error;
-  }
-
-  /** Checks until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    for (;;) {
-      await this.#deps.clock.sleep(intervalMs, signal).catch(() => {});
-      if (signal.aborted) return;
-      await this.check(signal);
-    }
   }
 }

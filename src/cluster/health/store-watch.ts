@@ -1,7 +1,7 @@
-import { type Clock, neverAborted, TaskTracker } from "../../base/index.ts";
+import { neverAborted } from "../../base/index.ts";
+import { PeriodicTask, type TaskDeps, TaskTracker } from "../../tasks/index.ts";
 
-export interface StoreWatchDeps {
-  readonly clock: Clock;
+export interface StoreWatchDeps extends TaskDeps {
   /** See `ObjectStore.probe`. */
   readonly probe: (maxAgeMs: number, signal: AbortSignal) => Promise<string | undefined>;
 }
@@ -17,8 +17,9 @@ const vouchAfterMs = 6000;
  * a peer then reaches the store, and a probe that starts after that fails too. Neither the start nor the end of a shared outage looks so.
  */
 export class StoreWatch {
+  readonly task: PeriodicTask;
   readonly #deps: StoreWatchDeps;
-  readonly #confirmations = new TaskTracker();
+  readonly #confirmations: TaskTracker;
   #signal = neverAborted;
   #failedAtMs = Number.NEGATIVE_INFINITY;
   /** The current failure. A success ends it, so that the results of older probes cannot apply to the next one. */
@@ -26,6 +27,12 @@ export class StoreWatch {
 
   constructor(deps: StoreWatchDeps) {
     this.#deps = deps;
+    this.#confirmations = new TaskTracker("store_fault_confirmation", deps);
+    const work = async (signal: AbortSignal) => {
+      this.#signal = signal;
+      await this.#probe(this.#outage ? 0 : maxAgeMs, signal);
+    };
+    this.task = new PeriodicTask({ name: "store_check", intervalMs, work, onStop: () => this.#confirmations.settled() }, deps);
   }
 
   /** Why the store cannot be reached; "" if it can. */
@@ -53,17 +60,7 @@ export class StoreWatch {
       outage.isOwn = Boolean(await this.#probe(0, this.#signal));
       outage.isConfirming = false;
     };
-    void this.#confirmations.track(confirm());
-  }
-
-  /** Probes until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    this.#signal = signal;
-    while (!signal.aborted) {
-      await this.#deps.clock.sleep(intervalMs, signal).catch(() => {});
-      await this.#probe(this.#outage ? 0 : maxAgeMs, signal);
-    }
-    await this.#confirmations.settled();
+    this.#confirmations.spawn(confirm());
   }
 
   async #probe(ageMs: number, signal: AbortSignal): Promise<string | undefined> {

@@ -1,5 +1,5 @@
-import { type Clock, type Deadline, startDeadline } from "../../base/index.ts";
-import type { Logger } from "../../observability/index.ts";
+import { type Deadline, startDeadline } from "../../base/index.ts";
+import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import type { MemberViews } from "../membership/member-view.ts";
 import type { Membership } from "../membership/membership.ts";
 import type { NodeStatus } from "../node-status.ts";
@@ -9,9 +9,7 @@ export interface WithdrawalOptions {
   readonly warmUpTimeoutMs: number;
 }
 
-export interface WithdrawalDeps {
-  readonly clock: Clock;
-  readonly logger: Logger;
+export interface WithdrawalDeps extends TaskDeps {
   readonly status: Pick<NodeStatus, "state" | "withdrawal">;
   readonly views: Pick<MemberViews, "current">;
   readonly membership: Pick<Membership, "setOwner">;
@@ -35,6 +33,7 @@ const stableAfterMs = 300_000;
 
 /** Takes this node out of the ring while it cannot serve and another node can, and brings it back with a warm cache. */
 export class Withdrawal {
+  readonly task: PeriodicTask;
   readonly #options: WithdrawalOptions;
   readonly #deps: WithdrawalDeps;
   #holdMs = firstHoldMs;
@@ -46,19 +45,13 @@ export class Withdrawal {
   constructor(options: WithdrawalOptions, deps: WithdrawalDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.task = new PeriodicTask(
+      { name: "withdrawal", intervalMs, firstDelayMs: 0, work: () => this.#decide(), onStop: () => this.#stopWarmUp() },
+      deps,
+    );
   }
 
-  /** Decides until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    while (!signal.aborted) {
-      await this.decide();
-      await this.#deps.clock.sleep(intervalMs, signal).catch(() => {});
-    }
-    await this.#stopWarmUp();
-  }
-
-  /** Decides once. */
-  async decide(): Promise<void> {
+  async #decide(): Promise<void> {
     const { clock, status, views, ownFault, canServe, cannotServe, hasResponded } = this.#deps;
     // A member that leaves must not announce itself again.
     if (status.state === "draining") return await this.#stopWarmUp();

@@ -1,6 +1,7 @@
-import { Backoff, CodedError, startDeadline } from "../../base/index.ts";
+import { backoffMs, CodedError, startDeadline, withJitter } from "../../base/index.ts";
 import type { JoinAddress } from "../../config/index.ts";
 import type { Counter } from "../../observability/index.ts";
+import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import { isAuthError } from "../peer-client.ts";
 import {
   cannotJoin,
@@ -13,7 +14,7 @@ import {
   type SeedAddress,
 } from "./query-peers.ts";
 
-export interface JoinLoopDeps extends QueryPeersDeps {
+export interface JoinLoopDeps extends QueryPeersDeps, TaskDeps {
   readonly clusterId: string;
   readonly self: string;
   /** Whether a request to the address would bring nothing new, because this node or a live member is there. */
@@ -42,8 +43,7 @@ interface JoinFailure {
 
 /** How often the names are resolved again, and the longest pause between two attempts. */
 const intervalMs = 10_000;
-/** How often a node checks whether it has become alone. */
-const watchIntervalMs = 1000;
+const firstRetryMs = 500;
 const attemptTimeoutMs = 30_000;
 
 /**
@@ -51,13 +51,18 @@ const attemptTimeoutMs = 30_000;
  * separately merge as soon as a join address of one part leads to the other.
  */
 export class JoinLoop {
+  /** Runs the rounds after the first, which is the caller's. */
+  readonly task: PeriodicTask;
   readonly #targets: readonly JoinAddress[];
   readonly #deps: JoinLoopDeps;
   readonly #failures = new Map<JoinAddress, readonly JoinFailure[]>();
+  #failedRounds = 0;
+  #hasPeers = false;
 
   constructor(targets: readonly JoinAddress[], deps: JoinLoopDeps) {
     this.#targets = targets;
     this.#deps = deps;
+    this.task = new PeriodicTask({ name: "join", intervalMs: () => this.#pauseMs(), work: (signal) => this.round(false, signal) }, deps);
   }
 
   /** The failures that leave this node outside of a cluster that it should be in. */
@@ -88,24 +93,18 @@ export class JoinLoop {
     }
   }
 
-  /** Runs until `signal` aborts, and rejects with its reason. The first round is the caller's. */
-  async run(signal: AbortSignal): Promise<void> {
-    const backoff = new Backoff({ firstMs: 500, maxMs: intervalMs }, this.#deps);
-    for (;;) {
-      const hasFailures = [...this.#failures.values()].some((failures) => failures.length > 0);
-      if (!hasFailures) backoff.reset();
-      await (hasFailures ? backoff.wait(signal) : this.#pause(signal));
-      await this.round(false, signal);
-    }
+  /** Call this when the members have changed. A node that has lost its last peer tries to join soon. */
+  noteMembers(): void {
+    const hadPeers = this.#hasPeers;
+    this.#hasPeers = !this.#deps.alone();
+    if (hadPeers && !this.#hasPeers) this.task.wake(firstRetryMs);
   }
 
-  /** Waits for the interval, or until this node has lost its last peer. */
-  async #pause(signal: AbortSignal): Promise<void> {
-    const { clock, alone } = this.#deps;
-    const wasAlone = alone();
-    for (let waitedMs = 0; waitedMs < intervalMs && (wasAlone || !alone()); waitedMs += watchIntervalMs) {
-      await clock.sleep(watchIntervalMs, signal);
-    }
+  /** The pause before the next round. It begins short after a failure. */
+  #pauseMs(): number {
+    const hasFailures = [...this.#failures.values()].some((failures) => failures.length > 0);
+    this.#failedRounds = hasFailures ? this.#failedRounds + 1 : 0;
+    return hasFailures ? withJitter(backoffMs(this.#failedRounds, firstRetryMs, intervalMs), "equal", this.#deps.random) : intervalMs;
   }
 
   async #tryTarget(target: JoinAddress, strict: boolean, signal: AbortSignal): Promise<readonly JoinFailure[]> {

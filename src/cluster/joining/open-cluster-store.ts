@@ -1,6 +1,6 @@
 import { Backoff, type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
-import { type ObjectStore, openObjectStore } from "../../storage/index.ts";
+import type { ObjectStore, openObjectStore } from "../../storage/index.ts";
 
 export interface OpenClusterStoreDeps {
   readonly clock: Clock;
@@ -8,6 +8,7 @@ export interface OpenClusterStoreDeps {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly tracer?: Tracer | undefined;
+  readonly openStore: typeof openObjectStore;
   readonly onWaiting: (reason: string) => void;
 }
 
@@ -24,7 +25,7 @@ export async function openClusterStore(
   const backoff = new Backoff({ firstMs: 200, maxMs: 5000 }, deps);
   for (;;) {
     try {
-      return await openObjectStore(url, deps, { create: !servedBefore, publicEndpoint });
+      return await deps.openStore(url, deps, { create: !servedBefore, publicEndpoint });
     } catch (error) {
       if (!servedBefore || !CodedError.is(error, "store_unavailable")) throw error;
       deps.onWaiting(`the object store: ${error.message}`);

@@ -1,5 +1,6 @@
-import { type Clock, startDeadline } from "../../base/index.ts";
-import type { Gauge, Logger, Metrics } from "../../observability/index.ts";
+import { startDeadline } from "../../base/index.ts";
+import type { Gauge, Metrics } from "../../observability/index.ts";
+import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import type { MemberViews } from "../membership/member-view.ts";
 import type { Membership } from "../membership/membership.ts";
 import type { NodeStatus } from "../node-status.ts";
@@ -13,9 +14,7 @@ export interface LoadWatchOptions {
   readonly adaptsWeight: boolean;
 }
 
-export interface LoadWatchDeps {
-  readonly clock: Clock;
-  readonly logger: Logger;
+export interface LoadWatchDeps extends TaskDeps {
   readonly metrics: Metrics;
   readonly status: Pick<NodeStatus, "state">;
   readonly views: Pick<MemberViews, "current">;
@@ -38,6 +37,7 @@ const shedTimeoutMs = 30_000;
 
 /** Announces this node's load, and sheds repositories while it is overloaded. */
 export class LoadWatch {
+  readonly task: PeriodicTask;
   readonly #options: LoadWatchOptions;
   readonly #deps: LoadWatchDeps;
   readonly #load: Gauge;
@@ -55,17 +55,7 @@ export class LoadWatch {
     this.#weight = metrics.gauge("gitaly_cluster_weight", "Effective weight of the node in the ring");
     this.#weight.set(options.weight);
     this.#state = initialWeight(deps.clock.monotonic());
-  }
-
-  /** Samples every 2 seconds until `signal` aborts. */
-  async run(signal: AbortSignal): Promise<void> {
-    const { clock } = this.#deps;
-    for (;;) {
-      const dueMs = clock.monotonic() + intervalMs;
-      await clock.sleep(intervalMs, signal).catch(() => {});
-      if (signal.aborted) return;
-      await this.#sample(clock.monotonic() - dueMs, signal);
-    }
+    this.task = new PeriodicTask({ name: "load_sample", intervalMs, work: (signal, lateMs) => this.#sample(lateMs, signal) }, deps);
   }
 
   async #sample(lagMs: number, signal: AbortSignal): Promise<void> {

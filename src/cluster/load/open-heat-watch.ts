@@ -7,15 +7,18 @@ import type { MemberViews } from "../membership/member-view.ts";
 import { type WarmCalls, warmOnMember } from "../takeover/warm-on-member.ts";
 
 export interface HeatParts {
-  readonly node: Pick<HeatWatchDeps, "clock" | "random" | "logger" | "metrics"> & { readonly name: string; readonly views: MemberViews };
+  readonly node: Pick<HeatWatchDeps, "clock" | "random" | "logger" | "metrics" | "tasks"> & {
+    readonly name: string;
+    readonly views: MemberViews;
+  };
   readonly catalog: Pick<Catalog, "placementOf" | "noteHeat">;
   readonly meter: ReadMeter;
   readonly calls: WarmCalls;
 }
 
 /** The callback through which repositories report reads to `meter`. None without a heat watch, since nothing would drain the meter. */
-export function meteredReads({ hotReads }: HeatOptions, meter: ReadMeter): Pick<ClusteredRepositoriesDeps, "onRead"> {
-  return hotReads === 0 ? {} : { onRead: (relativePath) => meter.begin(relativePath) };
+export function meteredReads({ hotReads }: HeatOptions, meter: ReadMeter): ClusteredRepositoriesDeps["onRead"] {
+  return hotReads === 0 ? undefined : (relativePath) => meter.begin(relativePath);
 }
 
 /** Creates the watcher that gives this node's hot repositories more owners. */

@@ -1,10 +1,8 @@
-import type { Clock } from "../../base/index.ts";
 import type { NodeCheck } from "../../grpc/services/index.ts";
-import type { Logger, Metrics } from "../../observability/index.ts";
+import type { Metrics } from "../../observability/index.ts";
+import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 
-export interface MembershipCheckDeps {
-  readonly clock: Clock;
-  readonly logger: Logger;
+export interface MembershipCheckDeps extends TaskDeps {
   readonly metrics: Metrics;
   /** What is wrong, each with its remedy. */
   readonly problems: () => readonly string[];
@@ -17,11 +15,13 @@ const logIntervalMs = 1000;
 
 /** Reports the state of this node's membership: as a check of its status, as a metric, and in the log. */
 export class MembershipCheck {
+  readonly task: PeriodicTask;
   readonly #deps: MembershipCheckDeps;
   #logged: ReadonlySet<string> = new Set();
 
   constructor(deps: MembershipCheckDeps) {
     this.#deps = deps;
+    this.task = new PeriodicTask({ name: "membership_log", intervalMs: logIntervalMs, firstDelayMs: 0, work: () => this.#log() }, deps);
     deps.metrics.gauge(
       "gitaly_cluster_membership_problems",
       "Problems that the `membership` check of the node's status reports",
@@ -40,16 +40,13 @@ export class MembershipCheck {
     return { name: "membership", ok, message: joinProblems(ok ? abridged(this.#deps.notes()) : problems) };
   }
 
-  /** Logs each problem when it appears, until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    const { clock, logger, problems } = this.#deps;
-    while (!signal.aborted) {
-      const current = new Set(problems());
-      for (const problem of current) if (!this.#logged.has(problem)) logger.warn("membership problem", { problem });
-      if (current.size === 0 && this.#logged.size > 0) logger.info("the membership problems are resolved");
-      this.#logged = current;
-      await clock.sleep(logIntervalMs, signal).catch(() => {});
-    }
+  /** Logs each problem when it appears. */
+  #log(): void {
+    const { logger, problems } = this.#deps;
+    const current = new Set(problems());
+    for (const problem of current) if (!this.#logged.has(problem)) logger.warn("membership problem", { problem });
+    if (current.size === 0 && this.#logged.size > 0) logger.info("the membership problems are resolved");
+    this.#logged = current;
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Clock } from "../../base/index.ts";
+import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import type { Membership } from "./membership.ts";
 import { defaultRing, isDecided } from "./ring-settings.ts";
 
@@ -7,16 +7,14 @@ const settleAfterMs = 60_000;
 
 /**
  * Decides for the defaults once the node has had peers for a minute and none of them has named other ring settings. Otherwise a single
- * misconfigured node could change the ring of a running cluster. Never rejects.
+ * misconfigured node could change the ring of a running cluster.
  */
-export async function settleRing(
-  { clock, membership }: { readonly clock: Clock; readonly membership: Pick<Membership, "ring" | "alone" | "inherit"> },
-  signal: AbortSignal,
-): Promise<void> {
+export function defaultRingTask(membership: Pick<Membership, "ring" | "alone" | "inherit">, deps: TaskDeps): PeriodicTask {
   let withPeersMs = 0;
-  while (!isDecided(membership.ring) && !signal.aborted) {
-    if (withPeersMs >= settleAfterMs) return membership.inherit(defaultRing);
-    await clock.sleep(intervalMs, signal).catch(() => {});
+  const work = () => {
     if (!membership.alone) withPeersMs += intervalMs;
-  }
+    if (withPeersMs >= settleAfterMs && !isDecided(membership.ring)) membership.inherit(defaultRing);
+  };
+  const pauseMs = () => (isDecided(membership.ring) ? Number.POSITIVE_INFINITY : intervalMs);
+  return new PeriodicTask({ name: "ring_defaults", intervalMs: pauseMs, firstDelayMs: intervalMs, work }, deps);
 }

@@ -1,5 +1,4 @@
-import { type Random, TaskTracker } from "../../base/index.ts";
-import type { Logger } from "../../observability/index.ts";
+import { PeriodicTask, type TaskDeps, TaskTracker } from "../../tasks/index.ts";
 import type { StoreWatch } from "../health/store-watch.ts";
 import type { MemberViews } from "../membership/member-view.ts";
 import type { NodeStatus } from "../node-status.ts";
@@ -10,14 +9,13 @@ import type { Peer } from "./peer.ts";
 import { checkPeer, isCutOff, type PeerCheckDeps } from "./peer-check.ts";
 import { PeerTable } from "./peer-table.ts";
 
-export interface PeerMonitorDeps extends Omit<PeerCheckDeps, "suspects"> {
+export interface PeerMonitorDeps extends Omit<PeerCheckDeps, "suspects">, TaskDeps {
   readonly store: Pick<StoreWatch, "reachesNow" | "failure">;
-  readonly random: Random;
-  readonly logger: Logger;
   readonly views: Pick<MemberViews, "current" | "onChange" | "setUnreachable">;
   readonly status: Pick<NodeStatus, "state">;
 }
 
+/** Without jitter, which would make a check miss the tick at which it is due. */
 const tickMs = 500;
 const checkIntervalMs = 3000;
 /** The interval while a failure awaits confirmation. */
@@ -36,13 +34,21 @@ const joinTimeoutMs = 10_000;
  * grow with the cluster: a node checks its two neighbours, one random peer at a time, and the peers that it or another node suspects.
  */
 export class PeerMonitor implements Disposable {
+  readonly task: PeriodicTask;
   readonly #deps: PeerMonitorDeps;
   readonly #table: PeerTable;
-  readonly #checks = new TaskTracker();
+  readonly #checks: TaskTracker;
   readonly #subscription: Disposable;
+  #ticks = 0;
 
   constructor(deps: PeerMonitorDeps) {
     this.#deps = deps;
+    this.#checks = new TaskTracker("peer_check", deps);
+    const onStop = () => this.#checks.settled();
+    this.task = new PeriodicTask(
+      { name: "peer_monitor", intervalMs: tickMs, jitter: 0, firstDelayMs: 0, work: (signal) => this.#tick(signal), onStop },
+      deps,
+    );
     this.#table = new PeerTable(deps);
     this.#table.update(deps.views.current);
     this.#subscription = deps.views.onChange(() => this.#table.update(deps.views.current));
@@ -122,20 +128,15 @@ export class PeerMonitor implements Disposable {
     return !isCutOff(peer);
   }
 
-  /** Checks peers until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    const { clock, status } = this.#deps;
-    for (let tick = 0; !signal.aborted; tick++) {
-      if (tick % (checkIntervalMs / tickMs) === 0) this.#checkRandomPeers(1);
-      if (status.state !== "draining") for (const peer of this.#due()) void this.#check(peer, signal);
-      this.#publish();
-      await clock.sleep(tickMs, signal).catch(() => {});
-    }
-    await this.#checks.settled();
-  }
-
   [Symbol.dispose](): void {
     this.#subscription[Symbol.dispose]();
+  }
+
+  /** Starts the checks that are due. */
+  #tick(signal: AbortSignal): void {
+    if (this.#ticks++ % (checkIntervalMs / tickMs) === 0) this.#checkRandomPeers(1);
+    if (this.#deps.status.state !== "draining") for (const peer of this.#due()) void this.#check(peer, signal);
+    this.#publish();
   }
 
   get #members(): readonly Peer[] {

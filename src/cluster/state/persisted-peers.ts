@@ -1,8 +1,7 @@
 import { join } from "node:path";
 import { z } from "zod";
-import type { Clock } from "../../base/index.ts";
 import { readFileIfExists, writeFileAtomic } from "../../base/index.ts";
-import type { Logger } from "../../observability/index.ts";
+import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 
 /** Enough to find the cluster again, and few enough to contact all of them at a start. */
 const maxPeers = 16;
@@ -37,28 +36,18 @@ export function readPersistedPeers(dataDir: string, clusterId: string): Persiste
 }
 
 /**
- * Writes what is known of the live members whenever it changes, at most once a second. When this node is the only one left, the file
- * keeps the addresses of the last members. Ends when the signal aborts.
+ * Writes what is known of the live members whenever it changes, about once a second at most. When this node is the only one left, the
+ * file keeps the addresses of the last members.
  */
-export async function persistPeers(
-  dataDir: string,
-  clusterId: string,
-  current: () => PersistedPeers,
-  deps: { readonly clock: Clock; readonly logger: Logger },
-  signal: AbortSignal,
-): Promise<void> {
+export function persistPeersTask(dataDir: string, clusterId: string, current: () => PersistedPeers, deps: TaskDeps): PeriodicTask {
   let written = readPersistedPeers(dataDir, clusterId);
-  while (!signal.aborted) {
-    await deps.clock.sleep(writeIntervalMs, signal).catch(() => {});
+  const work = () => {
     const { gossip: live, recordFormat } = current();
     const gossip = live.length > 0 ? [...live].sort().slice(0, maxPeers) : (written?.gossip ?? []);
-    if (gossip.length === 0 || (gossip.join() === written?.gossip.join() && recordFormat === written.recordFormat)) continue;
-    // A failed write is not retried before the next change: only a later start needs the file.
+    if (gossip.length === 0 || (gossip.join() === written?.gossip.join() && recordFormat === written.recordFormat)) return;
+    writeFileAtomic(fileOf(dataDir), `${JSON.stringify({ clusterId, gossip, recordFormat })}\n`);
     written = { gossip, recordFormat };
-    try {
-      writeFileAtomic(fileOf(dataDir), `${JSON.stringify({ clusterId, ...written })}\n`);
-    } catch (error) {
-      deps.logger.warn("cannot write the list of members for a later start", { error });
-    }
-  }
+  };
+  const failureLog = { message: "cannot write the list of members for a later start" };
+  return new PeriodicTask({ name: "peer_list", intervalMs: writeIntervalMs, work, failureLog }, deps);
 }

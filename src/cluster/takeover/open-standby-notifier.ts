@@ -7,7 +7,7 @@ import type { MemberViews } from "../membership/member-view.ts";
 import { type WarmCalls, warmOnMember } from "./warm-on-member.ts";
 
 export interface StandbyParts {
-  readonly node: Pick<StandbyNotifierDeps, "clock" | "random" | "logger" | "metrics"> & { readonly views: MemberViews };
+  readonly node: Pick<StandbyNotifierDeps, "clock" | "random" | "logger" | "metrics" | "tasks"> & { readonly views: MemberViews };
   readonly catalog: Pick<Catalog, "placementOf">;
   readonly calls: WarmCalls;
 }

@@ -1,6 +1,6 @@
-import { abortable, type Clock, type LateInit, type Placement, type Random } from "../../base/index.ts";
+import { abortable, type Clock, type Placement, type Random } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
-import type { Catalog, RecentRepository } from "../../catalog/index.ts";
+import type { Catalog, CatalogDatabase, RecentRepository } from "../../catalog/index.ts";
 import type { Config } from "../../config/index.ts";
 import { UseLog, Warmer, WarmUp } from "../../maintenance/index.ts";
 import type { NodeTls } from "../../network/index.ts";
@@ -8,6 +8,7 @@ import type { Logger, Metrics } from "../../observability/index.ts";
 import { findRecentlyUsed, type RepositoryCheck } from "../../repository/index.ts";
 import { type MemberInfo, ownersOf, ringWith } from "../../routing/index.ts";
 import { type ObjectStore, RepositoryScan } from "../../storage/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import type { MemberViews } from "../membership/member-view.ts";
 import type { Membership } from "../membership/membership.ts";
 import type { NodeStatus } from "../node-status.ts";
@@ -21,7 +22,7 @@ export interface TakeoverOptions extends Pick<Config, "cluster" | "cache" | "aut
 }
 
 export interface TakeoverDeps {
-  readonly node: {
+  readonly node: MonitorDeps & {
     readonly clock: Clock;
     readonly random: Random;
     readonly logger: Logger;
@@ -29,10 +30,8 @@ export interface TakeoverDeps {
     readonly views: MemberViews;
     readonly status: NodeStatus;
     readonly tls: Pick<NodeTls, "forCalls">;
-    /** Set once the catalog's database is open. */
-    readonly database: Pick<LateInit<unknown>, "wait">;
-    readonly warmer: Pick<LateInit<Warmer>, "set">;
   };
+  readonly database: Pick<CatalogDatabase, "whenOpen">;
   readonly cache: Pick<RepositoryCache, "fill">;
   readonly catalog: Pick<Catalog, "recentlyUsed" | "noteUses" | "placementOf">;
   readonly store: ObjectStore;
@@ -44,11 +43,12 @@ export interface TakeoverDeps {
  * leaves it has the next owners do the same.
  */
 export class Takeover {
+  readonly useLog: UseLog;
+  readonly warmer: Warmer;
   readonly #options: TakeoverOptions;
   readonly #deps: TakeoverDeps;
-  readonly #uses: UseLog;
+  readonly #warmUps: TaskTracker;
   readonly #warmUp: WarmUp;
-  readonly #warmer: Warmer;
   #warm: Promise<void> = Promise.resolve();
 
   constructor(options: TakeoverOptions, deps: TakeoverDeps) {
@@ -62,9 +62,9 @@ export class Takeover {
       { maxParallel, bytesPerSecond, maxBytes },
       { ...parts, fetch: (path, signal, leftBytes) => cache.fill(path, signal, leftBytes) },
     );
-    this.#warmer = warmer;
-    node.warmer.set(warmer);
-    this.#uses = new UseLog({ ...parts, publish: (paths, signal) => catalog.noteUses(paths, signal) });
+    this.warmer = warmer;
+    this.#warmUps = new TaskTracker("warm_up", node);
+    this.useLog = new UseLog({ ...parts, tasks: node.tasks, publish: (paths, signal) => catalog.noteUses(paths, signal) });
     this.#warmUp = new WarmUp(
       { maxBytes },
       { ...parts, warmer, find: (signal) => this.#find(signal), onProgress: (percent) => this.#reportProgress(percent) },
@@ -78,13 +78,14 @@ export class Takeover {
 
   /** Call this with each use of a repository. */
   recordUse(relativePath: string): void {
-    this.#uses.note(relativePath);
+    this.useLog.note(relativePath);
   }
 
-  /** Starts the warm-up and the usage log, which run until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    if (this.#options.cluster.warmUp.timeoutMs > 0 && othersServe(this.#deps.node.views.current)) this.#warm = this.#warmUp.run(signal);
-    await Promise.all([this.#warm, this.#uses.run(signal)]);
+  /** Fetches what this node will own, if other nodes serve it now. Never rejects. */
+  async warmUp(signal: AbortSignal): Promise<void> {
+    if (this.#options.cluster.warmUp.timeoutMs === 0 || !othersServe(this.#deps.node.views.current)) return;
+    this.#warm = this.#warmUps.track(this.#warmUp.run(signal));
+    await this.#warm;
   }
 
   /** Resolves when this node may enter the ring. Rejects if `signal` aborts. */
@@ -95,13 +96,13 @@ export class Takeover {
   /** Fetches what this node will own when it returns to the ring. Never rejects. */
   async warmUpAgain(signal: AbortSignal): Promise<void> {
     await abortable(this.#warm, signal).catch(() => {});
-    await this.#warmUp.run(signal);
+    await this.#warmUps.track(this.#warmUp.run(signal));
   }
 
   /** Has the next owners fetch what this node owns and uses. Returns when they have it, or when `signal` aborts. Never rejects. */
   async handOver(signal: AbortSignal): Promise<void> {
     // Another node that leaves at the same time must not hand anything over to this one.
-    this.#warmer.close();
+    this.warmer.close();
     await this.shed(0, signal);
   }
 
@@ -112,13 +113,13 @@ export class Takeover {
     const calls = { storageName, token: this.#options.auth.token, tls: node.tls.forCalls };
     const warmOn = (member: MemberInfo, paths: readonly string[], limited: AbortSignal) => warmOnMember(member, paths, calls, limited);
     const placementOf = (path: string) => catalog.placementOf(path);
-    await handOver(node.views.current, { ...node, storageName, weight, paths: this.#uses.recent(), placementOf, warmOn }, signal);
+    await handOver(node.views.current, { ...node, storageName, weight, paths: this.useLog.recent(), placementOf, warmOn }, signal);
   }
 
   /** The repositories in use that this node owns once it is in the ring. */
   #find(signal: AbortSignal): Promise<readonly RecentRepository[]> {
-    const { node, store, catalog } = this.#deps;
-    const { clock, random, logger, views, database } = node;
+    const { node, database, store, catalog } = this.#deps;
+    const { clock, random, logger, views } = node;
     const { storageName, cluster } = this.#options;
     const { ring, members, self } = views.current;
     const { weight = 0, zone = "" } = members.find(({ name }) => name === self) ?? {};
@@ -127,7 +128,7 @@ export class Takeover {
     const isWanted = (path: string, placement: Placement) =>
       ownersOf(next, { storageName, relativePath: path }, placement).some(({ name }) => name === self);
     const scan = new RepositoryScan({ store, clock, random });
-    const deps = { catalog, catalogReady: (limited: AbortSignal) => database.wait(limited), scan, clock, logger };
+    const deps = { catalog, catalogReady: (limited: AbortSignal) => database.whenOpen(limited), scan, clock, logger };
     return findRecentlyUsed(isWanted, { maxScanMs: cluster.warmUp.timeoutMs / 2 }, deps, signal);
   }
 

@@ -1,11 +1,13 @@
-import { type Clock, neverAborted, type Random, randomHex, TaskTracker } from "../../base/index.ts";
+import { type Clock, neverAborted, type Random, randomHex } from "../../base/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
+import { TaskTracker } from "../../tasks/index.ts";
 import type { ReadCommand } from "../git.ts";
 import type { CatfilePool } from "../objects/catfile-pool.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
 import type { RepositorySnapshot, RepositoryView } from "../repository-view.ts";
 import { DiffTreeProcess, type TreeIds } from "./diff-tree-process.ts";
 
-export interface DiffTreePoolDeps {
+export interface DiffTreePoolDeps extends MonitorDeps {
   readonly gate: ProcessGate;
   readonly pool: CatfilePool;
   readonly clock: Clock;
@@ -29,11 +31,12 @@ export class DiffTreePool implements AsyncDisposable {
   readonly #deps: DiffTreePoolDeps;
   /** Longest idle first. */
   readonly #idle = new Set<Idle>();
-  readonly #ending = new TaskTracker();
+  readonly #ending: TaskTracker;
   #isClosed = false;
 
   constructor(deps: DiffTreePoolDeps) {
     this.#deps = deps;
+    this.#ending = new TaskTracker("diff_tree_exit", deps);
   }
 
   /** The output of a plain diff of two revisions. Undefined if the command needs a process of its own. */
@@ -98,6 +101,6 @@ export class DiffTreePool implements AsyncDisposable {
   }
 
   #end(process: DiffTreeProcess): void {
-    void this.#ending.track(process[Symbol.asyncDispose]());
+    this.#ending.spawn(process[Symbol.asyncDispose]());
   }
 }

@@ -24,7 +24,7 @@ export class CallerConsistency {
   constructor(deps: Deps, call: CallContext) {
     this.#deps = deps;
     this.#call = call;
-    this.#token = call.consistency && deps.repositories.value.openToken(call.consistency);
+    this.#token = call.consistency && deps.repositories().openToken(call.consistency);
     this.caller = { token: this.#token, maxStalenessMs: call.maxStalenessMs };
   }
 
@@ -50,7 +50,7 @@ export async function tokenAfterChange(
   given: readonly string[],
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  const token = deps.repositories.value.openToken(given);
+  const token = deps.repositories().openToken(given);
   if (!token) return undefined;
   await settle(deps, name, token, signal);
   return token.token ?? "";
@@ -58,5 +58,5 @@ export async function tokenAfterChange(
 
 async function settle(deps: Deps, name: RepositoryName, token: CatalogToken, signal: AbortSignal): Promise<void> {
   using deadline = startDeadline(deps.clock, settleMs, signal);
-  await deps.repositories.value.settle(name, token, deadline.signal);
+  await deps.repositories().settle(name, token, deadline.signal);
 }

@@ -1,5 +1,5 @@
 import type { Sink } from "../../backup/index.ts";
-import type { Clock, CodedError, LateInit, MemoryBudget, Placement, RepositoryName } from "../../base/index.ts";
+import type { Clock, CodedError, MemoryBudget, Placement, RepositoryName } from "../../base/index.ts";
 import type { Git, Signer } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { LfsObject } from "../../operations/read/index.ts";
@@ -46,6 +46,8 @@ export interface NodeFacts {
   locations(): { readonly objectStorage: string; readonly database: string };
   /** The git HTTP URL of each storage, the default storage first. */
   storages(): readonly { readonly name: string; readonly httpUrl: string }[];
+  /** Empty until the node has found its store. */
+  storageStatuses(): Repositories["storages"];
   /** Bytes of cached repositories on the local disk. */
   cacheBytes(): number;
   /** The latest measurements. */
@@ -53,6 +55,8 @@ export interface NodeFacts {
   /** Undefined unless the node is draining. */
   drainProgress(): DrainProgress | undefined;
   state(): { readonly state: "warming" | "ready" | "draining"; readonly checks: readonly NodeCheck[] };
+  /** Further checks for operators, which do not decide whether the node is ready. */
+  diagnostics(): readonly NodeCheck[];
 }
 
 /** One of the database's servers. */
@@ -111,10 +115,10 @@ export interface LeaseHolder {
 export interface ServicesDeps {
   /** What handlers draw on that gather the messages of a stream. Default: no limit. */
   readonly memory?: MemoryBudget | undefined;
-  /** Set once the node has found its store. */
-  readonly repositories: LateInit<Repositories>;
-  /** Set together with `repositories`. */
-  readonly lfs: Pick<LateInit<LfsWriter>, "value">;
+  /** Errors: `node_unavailable` until the node has found its store. */
+  readonly repositories: () => Repositories;
+  /** Errors: those of `repositories`. */
+  readonly lfs: () => LfsWriter;
   /** Opens a repository's LFS object by its SHA-256. Undefined if there is none. */
   openLfsObject(
     name: RepositoryName & { readonly glRepository: string },
@@ -152,10 +156,10 @@ export interface ServicesDeps {
   view(): MemberView;
   /** Like `view`, but its ring omits the members that this node cannot reach over `protocol`. Used for routing. */
   routingView(protocol: "grpc" | "http"): MemberView;
-  /** Set once the node gossips. */
-  readonly probes: LateInit<PeerProbes>;
-  /** Set once the node has found its store. */
-  readonly leases: LateInit<LeaseHolder>;
+  /** Undefined until the node gossips. */
+  readonly probes: () => PeerProbes | undefined;
+  /** Undefined until the node has found its store. */
+  readonly leases: () => LeaseHolder | undefined;
   /** Calls `listener` after each change of a view, until disposed. */
   onViewChange(listener: () => void): Disposable;
   /** Where the repository is served, as far as this node knows. */

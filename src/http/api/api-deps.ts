@@ -1,10 +1,10 @@
-import type { Clock, LateInit, MemoryBudget } from "../../base/index.ts";
+import type { Clock, MemoryBudget } from "../../base/index.ts";
 import type { LfsWriter } from "../../operations/write/index.ts";
 import type { Repositories } from "../../repository/index.ts";
 
 export interface ApiDeps {
-  readonly repositories: LateInit<Repositories>;
-  readonly lfs: Pick<LateInit<LfsWriter>, "value">;
+  readonly repositories: () => Repositories;
+  readonly lfs: () => LfsWriter;
   /** The first one needs no name in URLs. */
   readonly storageNames: readonly string[];
   readonly clock: Clock;

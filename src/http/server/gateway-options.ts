@@ -1,5 +1,5 @@
 import type { FastifyInstance } from "fastify";
-import type { Clock, LateInit, MemoryBudget, Placement, RepositoryName } from "../../base/index.ts";
+import type { Clock, MemoryBudget, Placement, RepositoryName } from "../../base/index.ts";
 import type { LfsService } from "../../lfs/index.ts";
 import type { ClientTls } from "../../network/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../../observability/index.ts";
@@ -58,7 +58,7 @@ export interface GatewayDeps {
   /** What the JSON bodies of LFS draw on. Default: no limit. */
   readonly memory?: MemoryBudget | undefined;
   readonly smartHttp: SmartHttp;
-  readonly lfs: Pick<LateInit<LfsService>, "value">;
+  readonly lfs: () => LfsService;
   /**
    * Opens a stored object for a client with a signed URL. Undefined if the node issues no signed URLs. Errors: `permission_denied`,
    * `not_found`.

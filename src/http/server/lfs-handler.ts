@@ -102,7 +102,7 @@ export class LfsHandler {
         exchange,
         url,
         name: repository as KnownRepository,
-        lfs: this.#deps.lfs.value,
+        lfs: this.#deps.lfs(),
         user: caller.user || "anonymous",
       };
       await route.serve(call, resource.exec(url.resource)?.slice(1) ?? []);

@@ -1,4 +1,4 @@
-import type { Clock, KnownRepository, LateInit, Random } from "../../base/index.ts";
+import type { Clock, KnownRepository, Random } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { Repositories } from "../../repository/index.ts";
 import type { StoredFile } from "../site/index.ts";
@@ -8,8 +8,8 @@ import type { TextRenderer } from "./text/text-renderer.ts";
 
 export interface PagesDeps {
   /** Errors of `open`: `not_found`. */
-  readonly lfs: { readonly value: { open(name: KnownRepository, oid: string, signal: AbortSignal): Promise<StoredFile> } };
-  readonly repositories: Pick<LateInit<Repositories>, "value">;
+  readonly lfs: () => { open(name: KnownRepository, oid: string, signal: AbortSignal): Promise<StoredFile> };
+  readonly repositories: () => Repositories;
   /** The first one needs no name in URLs. */
   readonly storageNames: readonly string[];
   readonly cluster: ClusterStatusSource;

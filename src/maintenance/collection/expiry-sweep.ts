@@ -1,15 +1,13 @@
-import { type Clock, CodedError } from "../../base/index.ts";
-import type { Logger } from "../../observability/index.ts";
+import { CodedError } from "../../base/index.ts";
+import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 
-export interface ExpirySweepDeps {
+export interface ExpirySweepDeps extends TaskDeps {
   /** The paths of repositories that had expired at `nowMs`. May be incomplete. */
   readonly expired: (nowMs: number, signal: AbortSignal) => Promise<readonly string[]>;
   /** Removes a repository if it has expired. */
   readonly remove: (path: string, signal: AbortSignal) => Promise<void>;
   /** Whether this node is responsible for the sweep. */
   readonly isMine: () => boolean;
-  readonly clock: Clock;
-  readonly logger: Logger;
 }
 
 const intervalMs = 30_000;
@@ -20,23 +18,14 @@ const concurrency = 8;
  * scan.
  */
 export class ExpirySweep {
+  readonly task: PeriodicTask;
   readonly #deps: ExpirySweepDeps;
 
   constructor(deps: ExpirySweepDeps) {
     this.#deps = deps;
-  }
-
-  /** Sweeps every 30 s until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    const { clock, logger, isMine } = this.#deps;
-    for (;;) {
-      await clock.sleep(intervalMs, signal).catch(() => {});
-      if (signal.aborted) return;
-      if (!isMine()) continue;
-      await this.sweep(signal).catch((error: unknown) => {
-        if (!signal.aborted) logger.debug("expired repositories are not removed now", { error });
-      });
-    }
+    const work = (signal: AbortSignal) => (deps.isMine() ? this.sweep(signal) : undefined);
+    const failureLog = { message: "expired repositories are not removed now" };
+    this.task = new PeriodicTask({ name: "expiry", intervalMs, work, failureLog }, deps);
   }
 
   /** Removes the expired repositories, skipping those that cannot be removed. Errors: those of `expired`, `store_unavailable`. */

@@ -1,5 +1,6 @@
-import { type Clock, CodedError, type Random } from "../../base/index.ts";
-import type { Counter, Logger, Metrics } from "../../observability/index.ts";
+import { CodedError, withJitter } from "../../base/index.ts";
+import type { Counter, Metrics } from "../../observability/index.ts";
+import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import type { DueMarks, PoolMark, SweptPools } from "./swept-store.ts";
 
 export interface GarbageSweepOptions {
@@ -9,16 +10,13 @@ export interface GarbageSweepOptions {
   readonly fullPassIntervalMs: number;
 }
 
-export interface GarbageSweepDeps {
+export interface GarbageSweepDeps extends TaskDeps {
   readonly storage: SweptPools;
   readonly marks: DueMarks;
   /** Whether every member leaves change marks. While one may not, each sweep visits all pools. */
   readonly areMarksComplete: () => boolean;
   /** Whether this node is responsible for a pool or a shard. While nodes disagree, two may collect it, or none until the next sweep. */
   readonly isMine: (id: string) => boolean;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
   readonly metrics: Metrics;
 }
 
@@ -44,6 +42,9 @@ interface Sweep {
  * divide both among themselves.
  */
 export class GarbageSweep {
+  readonly task: PeriodicTask;
+  /** Restarts the full pass when a member that leaves no change marks appears. */
+  readonly memberWatch: PeriodicTask;
   readonly #options: GarbageSweepOptions;
   readonly #deps: GarbageSweepDeps;
   readonly #deletedFiles: Counter;
@@ -53,10 +54,20 @@ export class GarbageSweep {
   #sweptAtMs: number;
   /** What the last complete sweep could not account for. */
   #unaccounted = 0;
+  /** When the last sweep began; undefined before the first one. */
+  #startedAtMs: number | undefined;
 
   constructor(options: GarbageSweepOptions, deps: GarbageSweepDeps) {
     this.#options = options;
     this.#deps = deps;
+    const retry = { firstMs: firstDelayMs, maxMs: options.intervalMs };
+    const failureLog = { message: "the store could not be searched for garbage" };
+    const work = (signal: AbortSignal) => this.sweep(signal);
+    this.task = new PeriodicTask(
+      { name: "garbage_collection", intervalMs: () => this.#pauseMs(), jitter: 0, retry, work, failureLog },
+      deps,
+    );
+    this.memberWatch = watchMembers(deps);
     const { metrics, clock } = deps;
     this.#sweptAtMs = clock.monotonic();
     this.#deletedFiles = metrics.counter("gitaly_storage_collected_files_total", "Files that garbage collection deleted from the store.");
@@ -76,14 +87,10 @@ export class GarbageSweep {
     );
   }
 
-  /** Sweeps until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    await Promise.all([this.#sweepPeriodically(signal), this.#watchMembers(signal)]);
-  }
-
   /** Collects each of this node's due pools once. Errors: `store_unavailable` if the store cannot list them, or takes no marks. */
   async sweep(signal: AbortSignal): Promise<void> {
     const { marks, isMine, areMarksComplete, clock } = this.#deps;
+    this.#startedAtMs = clock.monotonic();
     const sweep: Sweep = { marked: new Map(), unaccounted: 0 };
     for await (const mark of marks.changeMarks(signal)) {
       const own = sweep.marked.get(mark.poolId) ?? [];
@@ -98,35 +105,12 @@ export class GarbageSweep {
     this.#unaccounted = sweep.unaccounted;
   }
 
-  async #sweepPeriodically(signal: AbortSignal): Promise<void> {
-    const { clock, random, logger } = this.#deps;
+  /** The interval counts from the start of a sweep, so its jitter applies to all of it. */
+  #pauseMs(): number {
+    const { clock, random } = this.#deps;
     const { intervalMs } = this.#options;
-    let waitMs = Math.min(firstDelayMs, intervalMs) * (0.5 + random.float());
-    for (;;) {
-      await clock.sleep(waitMs, signal).catch(() => {});
-      if (signal.aborted) return;
-      const startedMs = clock.monotonic();
-      await this.sweep(signal).catch((error: unknown) => {
-        if (!signal.aborted) logger.warn("the store could not be searched for garbage", { error });
-      });
-      waitMs = Math.max(0, startedMs + intervalMs * (0.9 + 0.2 * random.float()) - clock.monotonic());
-    }
-  }
-
-  /** A member that leaves no marks invalidates the full pass, even if it is gone before the next sweep. */
-  async #watchMembers(signal: AbortSignal): Promise<void> {
-    const { marks, areMarksComplete, clock, logger } = this.#deps;
-    for (let wereComplete = true, mustReset = false; !signal.aborted; await clock.sleep(watchIntervalMs, signal).catch(() => {})) {
-      const areComplete = areMarksComplete();
-      mustReset ||= wereComplete && !areComplete;
-      wereComplete = areComplete;
-      try {
-        if (mustReset) await marks.resetFullPass(signal);
-        mustReset = false;
-      } catch (error) {
-        logger.debug("cannot reset the full pass; will retry", { error });
-      }
-    }
+    if (this.#startedAtMs === undefined) return withJitter(Math.min(firstDelayMs, intervalMs), "centered", random);
+    return Math.max(0, this.#startedAtMs + intervalMs * (0.9 + 0.2 * random.float()) - clock.monotonic());
   }
 
   async #continueFullPass(sweep: Sweep, signal: AbortSignal): Promise<void> {
@@ -193,6 +177,20 @@ export class GarbageSweep {
       }
     }
   }
+}
+
+/** A member that leaves no marks invalidates the full pass, even if it is gone before the next sweep. */
+function watchMembers(deps: GarbageSweepDeps): PeriodicTask {
+  let wereComplete = true;
+  let mustReset = false;
+  const work = async (signal: AbortSignal) => {
+    const areComplete = deps.areMarksComplete();
+    mustReset ||= wereComplete && !areComplete;
+    wereComplete = areComplete;
+    if (mustReset) await deps.marks.resetFullPass(signal);
+    mustReset = false;
+  };
+  return new PeriodicTask({ name: "full_pass_reset", intervalMs: watchIntervalMs, firstDelayMs: 0, work }, deps);
 }
 
 function isOutage(error: unknown): boolean {

@@ -1,6 +1,8 @@
 import { type Clock, CodedError, type Random, sharedAbortController } from "../../base/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
 import type { RepositoryCheck, RepositoryHousekeeping, StoredVersion } from "../../repository/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
+import { TaskTracker } from "../../tasks/index.ts";
 import { type CompactionMetrics, compactionMetrics } from "./compaction-metrics.ts";
 import { delayMs, retryDelayMs } from "./delay.ts";
 import { type CompactionPlan, planCompaction, readsHistory } from "./plan.ts";
@@ -14,7 +16,7 @@ export interface CompactorOptions {
 
 const defaultMaxWaiting = 10_000;
 
-export interface CompactorDeps {
+export interface CompactorDeps extends MonitorDeps {
   readonly housekeeping: RepositoryHousekeeping;
   readonly clock: Clock;
   readonly random: Random;
@@ -53,7 +55,6 @@ interface Task {
 
 interface Run {
   readonly task: Task;
-  readonly done: Promise<void>;
   /** Human-readable status. */
   doing: string;
   /** The packs that are being repacked; none during a commit-graph update. */
@@ -82,10 +83,12 @@ export class Compactor implements AsyncDisposable {
   readonly #subscription: Disposable;
   readonly #stop = sharedAbortController();
   #timer: Disposable | undefined;
+  readonly #compactions: TaskTracker;
 
   constructor(options: CompactorOptions, deps: CompactorDeps) {
     this.#options = options;
     this.#deps = { ...deps, logger: deps.logger.child({ part: "compaction" }) };
+    this.#compactions = new TaskTracker("compaction", deps);
     this.#metrics = compactionMetrics(deps.metrics, () => ({ running: this.#running.size, waiting: this.#waiting.size }));
     this.#subscription =
       options.maxRunning > 0 ? deps.housekeeping.onUse((version) => this.#onUse(version)) : { [Symbol.dispose]: () => {} };
@@ -106,7 +109,7 @@ export class Compactor implements AsyncDisposable {
     this.#subscription[Symbol.dispose]();
     this.#stop.abort(new CodedError("node_unavailable", "the node is shutting down"));
     this.#timer?.[Symbol.dispose]();
-    await Promise.all([...this.#running.values()].map(({ done }) => done));
+    await this.#compactions.settled();
   }
 
   #onUse(version: StoredVersion): void {
@@ -170,7 +173,8 @@ export class Compactor implements AsyncDisposable {
         return;
       }
       this.#waiting.delete(path);
-      this.#running.set(path, { task, done: this.#run(path, task), ...idle });
+      this.#running.set(path, { task, ...idle });
+      this.#compactions.spawn(this.#run(path, task));
     }
   }
 
@@ -203,11 +207,12 @@ export class Compactor implements AsyncDisposable {
 
   /** Yields while calls need the CPUs, but never for long. */
   async #yieldToCalls(task: Task, signal: AbortSignal): Promise<void> {
-    // Lets the caller register the task first.
+    // The call that made the compaction due goes on first.
     await Promise.resolve();
     const { clock, isBusy } = this.#deps;
     const untilMs = clock.monotonic() + maxPauseMs;
-    while (isBusy() && clock.monotonic() < untilMs && task.version.packs.length < maxPausedPacks) await clock.sleep(pauseMs, signal);
+    while (isBusy() && clock.monotonic() < untilMs && task.version.packs.length < maxPausedPacks)
+      await this.#compactions.pause(clock.sleep(pauseMs, signal));
   }
 
   /** Compacts until nothing is left to do now. Returns when to resume if work is deferred. */

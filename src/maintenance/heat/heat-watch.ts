@@ -1,9 +1,10 @@
-import { type Clock, type Random, startDeadline } from "../../base/index.ts";
-import type { Logger, Metrics } from "../../observability/index.ts";
+import { startDeadline } from "../../base/index.ts";
+import type { Metrics } from "../../observability/index.ts";
+import { PeriodicTask, type TaskDeps, TaskTracker } from "../../tasks/index.ts";
 import type { ReadMeter } from "./read-meter.ts";
 import { type HeatOptions, type HeatStats, wantedReplicas } from "./wanted-replicas.ts";
 
-export interface HeatWatchDeps {
+export interface HeatWatchDeps extends TaskDeps {
   readonly meter: Pick<ReadMeter, "sample">;
   /** How many nodes own a repository now, and could. Undefined if this node does not own it, so that more owners would not relieve it. */
   readonly ownersOf: (relativePath: string) => Pick<HeatStats, "owners" | "usualOwners" | "nodes"> | undefined;
@@ -15,9 +16,6 @@ export interface HeatWatchDeps {
     validMs: number,
     signal: AbortSignal,
   ) => Promise<void>;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
   readonly metrics: Metrics;
 }
 
@@ -28,6 +26,7 @@ const renewIntervalMs = 20_000;
 const settleMs = 30_000;
 const prepareTimeoutMs = 5 * 60_000;
 const maxHot = 16;
+const failureLog = { message: "the other nodes do not learn which repositories are hot" };
 
 interface HotState {
   replicas: number;
@@ -38,40 +37,31 @@ interface HotState {
 
 /** Gives a repository with many concurrent reads more owners, and removes them when it cools down. */
 export class HeatWatch {
+  /** Undefined if no repository ever counts as hot. */
+  readonly task: PeriodicTask | undefined;
   readonly #options: HeatOptions;
   readonly #deps: HeatWatchDeps;
   readonly #hot = new Map<string, HotState>();
   #isDirty = false;
   #publishedMs = Number.NEGATIVE_INFINITY;
+  readonly #preparing: TaskTracker;
 
   constructor(options: HeatOptions, deps: HeatWatchDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#preparing = new TaskTracker("hot_repository_prefetch", deps);
+    const work = async (signal: AbortSignal) => {
+      for (const path of this.#evaluate()) this.#preparing.spawn(this.#prepare(path, signal));
+      await this.#publish(signal);
+    };
+    const onStop = () => this.#preparing.settled();
+    this.task =
+      options.hotReads === 0
+        ? undefined
+        : new PeriodicTask({ name: "hot_repositories", intervalMs, jitter: 0.25, work, failureLog, onStop }, deps);
     deps.metrics.gauge("gitaly_cluster_hot_repositories", "Hot repositories for which this node requests more owners", [], (gauge) =>
       gauge.set(this.#hot.size),
     );
-  }
-
-  /** Runs until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    const { clock, random, logger } = this.#deps;
-    if (this.#options.hotReads === 0) return;
-    const preparing = new Set<Promise<void>>();
-    for (let failures = 0; !signal.aborted; ) {
-      await clock.sleep(intervalMs * (0.75 + random.float() / 2), signal).catch(() => {});
-      if (signal.aborted) break;
-      for (const path of this.#evaluate()) {
-        const work = this.#prepare(path, signal).finally(() => preparing.delete(work));
-        preparing.add(work);
-      }
-      try {
-        await this.#publish(signal);
-        failures = 0;
-      } catch (error) {
-        if (!signal.aborted && failures++ === 0) logger.warn("the other nodes do not learn which repositories are hot", { error });
-      }
-    }
-    await Promise.all(preparing);
   }
 
   /** Updates the desired replica counts from the read load. Returns the repositories that are to get more owners. */

@@ -1,16 +1,9 @@
-import {
-  Backoff,
-  type Clock,
-  CodedError,
-  type Random,
-  Semaphore,
-  sharedAbortController,
-  startDeadline,
-  TaskTracker,
-} from "../../base/index.ts";
+import { Backoff, type Clock, CodedError, type Random, Semaphore, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { Counter, Logger, Metrics } from "../../observability/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
+import { TaskTracker } from "../../tasks/index.ts";
 
-export interface StandbyNotifierDeps {
+export interface StandbyNotifierDeps extends MonitorDeps {
   /** The names of the other nodes that should have a repository cached. */
   readonly standbysOf: (relativePath: string) => readonly string[];
   /** Has another node fetch repositories. Yields once for each; `problem` is "" if the node has it. */
@@ -54,11 +47,12 @@ export class StandbyNotifier implements AsyncDisposable {
   readonly #notifications: Counter;
   /** A standby has a backlog exactly while its sender runs. */
   readonly #backlogs = new Map<string, Backlog>();
-  readonly #senders = new TaskTracker();
+  readonly #senders: TaskTracker;
   readonly #stop = sharedAbortController();
 
   constructor(deps: StandbyNotifierDeps) {
     this.#deps = { ...deps, logger: deps.logger.child({ part: "standby" }) };
+    this.#senders = new TaskTracker("standby_notification", deps);
     this.#notifications = deps.metrics.counter(
       "gitaly_cluster_standby_notifications_total",
       "Prefetch requests for changed repositories to other owners, by result (delivered, dropped)",
@@ -93,20 +87,15 @@ export class StandbyNotifier implements AsyncDisposable {
   #startSender(node: string): Backlog {
     const backlog: Backlog = { queue: new Set(), inFlight: new Map(), permits: new Semaphore(maxRequests) };
     this.#backlogs.set(node, backlog);
-    this.#spawn(this.#sendAll(node, backlog));
+    this.#senders.spawn(this.#sendAll(node, backlog));
     return backlog;
-  }
-
-  #spawn(task: Promise<void>): void {
-    // Only a shutdown makes it reject.
-    void this.#senders.track(task.catch(() => {}));
   }
 
   /** Sends the queue in batches, until the backlog is empty. */
   async #sendAll(node: string, backlog: Backlog): Promise<void> {
     const { queue, inFlight } = backlog;
     do {
-      await this.#deps.clock.sleep(coalesceMs, this.#stop.signal);
+      await this.#senders.pause(this.#deps.clock.sleep(coalesceMs, this.#stop.signal));
       // A repository that changes while it is in flight waits for a later round.
       const round = [...queue].filter((path) => !inFlight.has(path));
       for (let at = 0; at < round.length; at += maxBatchSize) {
@@ -115,7 +104,7 @@ export class StandbyNotifier implements AsyncDisposable {
           queue.delete(path);
           inFlight.set(path, batch);
         }
-        this.#spawn(this.#send(node, backlog, batch));
+        this.#senders.spawn(this.#send(node, backlog, batch));
       }
     } while (queue.size + inFlight.size > 0);
     this.#backlogs.delete(node);
@@ -141,7 +130,7 @@ export class StandbyNotifier implements AsyncDisposable {
         const fields = { member: node, repositories: batch.size, error };
         return this.#deps.logger.debug("another owner does not prefetch changed repositories", fields);
       }
-      await backoff.wait(this.#stop.signal);
+      await this.#senders.pause(backoff.wait(this.#stop.signal));
     }
   }
 

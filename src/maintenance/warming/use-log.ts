@@ -1,18 +1,15 @@
-import type { Clock, Random } from "../../base/index.ts";
-import type { Logger } from "../../observability/index.ts";
+import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 
-export interface UseLogDeps {
+export interface UseLogDeps extends TaskDeps {
   /** Records for all nodes that repositories are in use. */
   readonly publish: (relativePaths: readonly string[], signal: AbortSignal) => Promise<void>;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
 }
 
 const maxRepositories = 10_000;
 const publishIntervalMs = 60_000;
 /** A repository in constant use is published again after this time. */
 const republishAfterMs = 3_600_000;
+const failureLog = { message: "the other nodes do not learn which repositories are in use" };
 
 interface Use {
   lastMs: number;
@@ -22,12 +19,17 @@ interface Use {
 
 /** The repositories that the calls of this node use, so that others can fetch them before they take over. */
 export class UseLog {
+  readonly task: PeriodicTask;
   readonly #deps: UseLogDeps;
   /** By path, least recently used first. */
   readonly #uses = new Map<string, Use>();
 
   constructor(deps: UseLogDeps) {
     this.#deps = deps;
+    this.task = new PeriodicTask(
+      { name: "use_log", intervalMs: publishIntervalMs, jitter: 0.5, work: (signal) => this.publish(signal), failureLog },
+      deps,
+    );
   }
 
   /** Call this with each use. */
@@ -44,19 +46,6 @@ export class UseLog {
   /** Most recently used first; at most 10,000. */
   recent(): string[] {
     return [...this.#uses.keys()].reverse();
-  }
-
-  /** Publishes new uses every minute until `signal` aborts. Never rejects. */
-  async run(signal: AbortSignal): Promise<void> {
-    const { clock, random, logger } = this.#deps;
-    while (!signal.aborted) {
-      // Jitter spreads out nodes that started together.
-      await clock.sleep(publishIntervalMs * (0.5 + random.float()), signal).catch(() => {});
-      if (signal.aborted) return;
-      await this.publish(signal).catch((error: unknown) => {
-        if (!signal.aborted) logger.debug("the repositories in use are published later", { error });
-      });
-    }
   }
 
   /** Publishes what was used and is not known to be in use. Errors: those of `publish`. */

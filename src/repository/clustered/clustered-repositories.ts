@@ -8,7 +8,6 @@ import {
   type RepositoryName,
   sharedAbortController,
   startDeadline,
-  TaskTracker,
 } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import type { Catalog, CatalogCaller, CatalogQuery, CatalogToken } from "../../catalog/index.ts";
@@ -24,6 +23,8 @@ import {
   type RepositoryStorage,
   type StorageHousekeeping,
 } from "../../storage/index.ts";
+import type { MonitorDeps, PeriodicTask } from "../../tasks/index.ts";
+import { TaskTracker } from "../../tasks/index.ts";
 import { checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import { HookCopies } from "../custom-hooks/hook-copies.ts";
 import type { Generations } from "../generations.ts";
@@ -73,7 +74,7 @@ export interface ClusteredRepositoriesOptions {
   readonly onOutage?: "fail" | "stale";
 }
 
-export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCaches">, SharedCatalogDeps {
+export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCaches">, SharedCatalogDeps, MonitorDeps {
   readonly storage: RepositoryStorage & StorageHousekeeping;
   readonly cache: RepositoryCache;
   readonly git: Git;
@@ -101,7 +102,7 @@ export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCa
   /** Called with each generation that a call reads or writes. */
   readonly onUsed: (generation: Generation) => void;
   /** Called when a call begins to read a repository. The result is disposed at its end. Default: disabled. */
-  readonly onRead?: (relativePath: string) => Disposable;
+  readonly onRead?: ((relativePath: string) => Disposable) | undefined;
   /** Drops the objects of a repository that no ref reaches: by default all, with "old" all but recent ones. */
   readonly prune: (relativePath: string, signal: AbortSignal, which?: "always" | "old") => Promise<void>;
   /** See `Repositories.optimize`. */
@@ -119,7 +120,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   readonly #staleReads: StaleReads | undefined;
   readonly #quarantines = new QuarantineRegistry();
   readonly #batcher: PushBatcher;
-  readonly #releasing = new TaskTracker();
+  readonly #releasing: TaskTracker;
   readonly #pushHooks: PushHooks;
   readonly #hookCopies: HookCopies;
   readonly #clonesFromStore: ClonesFromStore | undefined;
@@ -131,6 +132,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   constructor(options: ClusteredRepositoriesOptions, deps: ClusteredRepositoriesDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#releasing = new TaskTracker("write_cleanup", deps);
     this.#catalogUpdates = new PendingCatalogUpdates(deps);
     this.#batcher = new PushBatcher({}, { ...deps, onCommitted: this.#onCommitted });
     const attachments = new Attachments(deps);
@@ -325,9 +327,9 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     this.#updateCatalog(generation, Promise.resolve());
   }
 
-  /** Delivers pending outbox entries to the hooks until `signal` aborts. Never rejects. */
-  async runHookOutbox(signal: AbortSignal): Promise<void> {
-    if (this.#deps.hooks.areConfigured || this.#deps.storedHooksDir !== undefined) await this.#pushHooks.run(signal);
+  /** Delivers pending outbox entries to the hooks. Undefined if this node runs none. */
+  get hookOutbox(): PeriodicTask | undefined {
+    return this.#deps.hooks.areConfigured || this.#deps.storedHooksDir !== undefined ? this.#pushHooks.task : undefined;
   }
 
   /** Cancels pending catalog updates. The reconciler later brings the catalog in line with the store. */
@@ -350,7 +352,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
 
   readonly #onCommitted = (generation: Generation, cached: Promise<unknown>): void => {
     // A compaction then finds the repository's packs in the cache.
-    void cached.then(() => this.#deps.onUsed(generation));
+    this.#releasing.spawn(cached.then(() => this.#deps.onUsed(generation)));
     this.#updateCatalog(generation, cached);
   };
 

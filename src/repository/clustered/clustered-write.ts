@@ -1,9 +1,10 @@
-import { type ByteString, type Caller, CodedError, type TaskTracker, unknownCaller } from "../../base/index.ts";
+import { type ByteString, type Caller, CodedError, unknownCaller } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import type { CheckedPush, ReceivePackOptions, ServerPush, SmallPush } from "../../git/index.ts";
 import type { PushHooks } from "../../hooks/index.ts";
 import type { LocalPack, PushRestrictions, RefResult, RefUpdate } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
+import type { TaskTracker } from "../../tasks/index.ts";
 import { isRestricted } from "../is-restricted.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
 import { CacheRepair } from "./cache-repair.ts";
@@ -192,7 +193,7 @@ export class ClusteredWrite implements RepositoryWrite {
   async [Symbol.asyncDispose](): Promise<void> {
     if (!this.#cached) return await this.#verifyIfUncommitted().finally(() => this.#release());
     // The caller does not wait for the cache.
-    void this.#deps.releasing.track(this.#cached.then(() => this.#release()));
+    this.#deps.releasing.spawn(this.#cached.then(() => this.#release()));
   }
 
   async #release(): Promise<void> {

@@ -1,13 +1,17 @@
 import { abortable } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
+import { TaskTracker } from "../../tasks/index.ts";
 
 /** Tracks catalog updates that still run after the response to their push, by repository path. */
 export class PendingCatalogUpdates implements AsyncDisposable {
   readonly #logger: Logger;
   readonly #paths = new Map<Promise<void>, string>();
+  readonly #updates: TaskTracker;
 
-  constructor({ logger }: { readonly logger: Logger }) {
-    this.#logger = logger;
+  constructor(deps: { readonly logger: Logger } & MonitorDeps) {
+    this.#logger = deps.logger;
+    this.#updates = new TaskTracker("catalog_update", deps);
   }
 
   /** Adds an update. If `work` fails, logs the error. */
@@ -15,7 +19,7 @@ export class PendingCatalogUpdates implements AsyncDisposable {
     const update = work
       .catch((error: unknown) => this.#logger.warn("the catalog has no note of a pushed generation", { error }))
       .finally(() => this.#paths.delete(update));
-    this.#paths.set(update, path);
+    this.#paths.set(this.#updates.track(update), path);
   }
 
   /** Resolves when all updates added for `path` so far have ended, or when `signal` aborts. */
@@ -25,6 +29,6 @@ export class PendingCatalogUpdates implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all(this.#paths.keys());
+    await this.#updates.settled();
   }
 }

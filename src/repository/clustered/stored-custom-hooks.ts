@@ -10,15 +10,16 @@ import {
   randomHex,
   sharedAbortController,
   startDeadline,
-  TaskTracker,
 } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { PoolIncarnation } from "../../storage/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
+import { TaskTracker } from "../../tasks/index.ts";
 import { type CustomHooks, checkHookFiles, type HookFile } from "../custom-hooks/custom-hooks.ts";
 import { writeHookDirectory } from "../custom-hooks/hook-directory.ts";
 import type { Attachments } from "./attachments.ts";
 
-export interface StoredCustomHooksDeps {
+export interface StoredCustomHooksDeps extends MonitorDeps {
   readonly attachments: Attachments;
   /** Where stored hooks are unpacked to run. Undefined if this node does not run them. */
   readonly storedHooksDir?: string | undefined;
@@ -38,11 +39,12 @@ export class StoredCustomHooks implements CustomHooks, AsyncDisposable {
   readonly #deps: StoredCustomHooksDeps;
   /** When each repository was last checked for hooks that do not run. */
   readonly #checkedAtMs = new LRUCache<string, number>({ max: 10_000 });
-  readonly #checks = new TaskTracker();
+  readonly #checks: TaskTracker;
   readonly #closing = sharedAbortController();
 
   constructor(deps: StoredCustomHooksDeps) {
     this.#deps = deps;
+    this.#checks = new TaskTracker("stored_hooks_check", deps);
   }
 
   async get(name: RepositoryName, signal: AbortSignal): Promise<readonly HookFile[]> {
@@ -105,7 +107,7 @@ export class StoredCustomHooks implements CustomHooks, AsyncDisposable {
       using deadline = startDeadline(clock, readTimeoutMs, this.#closing.signal);
       if (await attachments.digestOf(incarnation, "custom-hooks", deadline.signal).catch(() => undefined)) this.#warn(name);
     };
-    void this.#checks.track(check());
+    this.#checks.spawn(check());
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

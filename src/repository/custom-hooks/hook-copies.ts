@@ -1,16 +1,18 @@
 import { rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { type Clock, Mutex, neverAborted, startDeadline, TaskTracker } from "../../base/index.ts";
+import { type Clock, Mutex, neverAborted, startDeadline } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import type { HookDirectories } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { digestOfBytes, type Generation } from "../../storage/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
+import { TaskTracker } from "../../tasks/index.ts";
 import type { Attachments } from "../clustered/attachments.ts";
 import { generationSizeBytes } from "../clustered/generation-size.ts";
 import { linkRepository } from "./link-repository.ts";
 import { SharedHookState } from "./shared-hook-state.ts";
 
-export interface HookCopiesDeps {
+export interface HookCopiesDeps extends MonitorDeps {
   readonly cache: Pick<RepositoryCache, "acquire">;
   readonly attachments: Pick<Attachments, "get" | "put">;
   readonly clock: Clock;
@@ -45,12 +47,13 @@ export class HookCopies implements AsyncDisposable {
   readonly #copies = new Map<string, Copy>();
   /** The timers of unused copies by repository path, oldest first. */
   readonly #idle = new Map<string, Disposable>();
-  readonly #removals = new TaskTracker();
+  readonly #removals: TaskTracker;
 
   /** `dir` must be on the cache's file system, and empty. */
   constructor(dir: string, deps: HookCopiesDeps) {
     this.#dir = dir;
     this.#deps = deps;
+    this.#removals = new TaskTracker("hook_copy_removal", deps);
   }
 
   /** Runs `work` on a copy of the newest generation. Errors: `repository_not_found`, those of the store and of `work`. */
@@ -166,7 +169,7 @@ export class HookCopies implements AsyncDisposable {
       // A hook may have begun to wait for the copy meanwhile.
       if (this.#copies.get(relativePath) === copy && copy.users === 0 && !this.#idle.has(relativePath)) this.#copies.delete(relativePath);
     };
-    void this.#removals.track(copy.mutex.run(remove, neverAborted));
+    this.#removals.spawn(copy.mutex.run(remove, neverAborted));
   }
 }
 

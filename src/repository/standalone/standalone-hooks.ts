@@ -3,12 +3,13 @@ import { LRUCache } from "lru-cache";
 import { type Clock, CodedError, type Random, type RepositoryName } from "../../base/index.ts";
 import { findMisplacedScripts, type Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
 import type { QuarantineRegistry } from "../quarantine-registry.ts";
 import { DiskOutbox } from "./disk-outbox.ts";
 import type { DiskRepository } from "./disk-repository.ts";
 import type { StorageDirectory } from "./storage-directory.ts";
 
-export interface StandaloneHooksDeps {
+export interface StandaloneHooksDeps extends MonitorDeps {
   readonly hooks: Hooks;
   readonly storages: readonly StorageDirectory[];
   readonly find: (repository: RepositoryName) => Promise<DiskRepository>;

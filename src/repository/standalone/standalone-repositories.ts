@@ -5,9 +5,7 @@ import {
   abortable,
   type ByteString,
   type Caller,
-  type Clock,
   CodedError,
-  type Random,
   type RepositoryName,
   randomHex,
   sharedAbortController,
@@ -17,8 +15,8 @@ import {
 } from "../../base/index.ts";
 import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
-import type { Logger } from "../../observability/index.ts";
 import { checkRefsDigest, isRefName, type ProtectionChange, type PushRestrictions, type RefUpdate } from "../../refs/index.ts";
+import { PeriodicTask, type TaskDeps, TaskTracker } from "../../tasks/index.ts";
 import { type CustomHooks, checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import { isObjectPool, type ObjectPools } from "../object-pools.ts";
 import { QuarantineRegistry, withPush } from "../quarantine-registry.ts";
@@ -63,11 +61,8 @@ export interface StandaloneRepositoriesOptions {
   readonly storages: readonly StandaloneStorage[];
 }
 
-export interface StandaloneRepositoriesDeps {
+export interface StandaloneRepositoriesDeps extends TaskDeps {
   readonly git: Git;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
   readonly hooks: Hooks;
   /** Default: none. */
   readonly pushRestrictions?: PushRestrictions | undefined;
@@ -93,8 +88,8 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   readonly #quarantines = new QuarantineRegistry();
   readonly #pushHooks: PushHooks;
   readonly #housekeeping: DiskHousekeeping;
-  readonly #background = new Set<Promise<void>>();
   readonly #stop = sharedAbortController();
+  #stopped: Promise<unknown> = Promise.resolve();
   readonly #disk: DiskAccess = {
     find: async (name, signal) => {
       const found = await this.#find(name);
@@ -107,10 +102,12 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
       await this.#writing(name, () => this.#housekeeping.exclusively(found.repository, () => work(found), signal));
     },
   };
+  readonly #deletions: TaskTracker;
 
   constructor(options: StandaloneRepositoriesOptions, deps: StandaloneRepositoriesDeps) {
     this.#storages = options.storages.map((storage) => new StorageDirectory(storage, deps.random));
     this.#deps = { ...deps, logger: deps.logger.child({ part: "standalone" }) };
+    this.#deletions = new TaskTracker("repository_deletion", deps);
     this.#configs = new ConfigReader(deps.git);
     this.#housekeeping = new DiskHousekeeping(deps);
     const find = async (name: RepositoryName) => (await this.#find(name)).repository;
@@ -129,9 +126,12 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
       if (!storage.status.writeable) this.#deps.logger.warn("a storage is not writable", { name: storage.name, problem: storage.error });
       else await recoverRefUpdates(storage, { ...this.#deps, finish: (path, updates) => this.#finish(storage, path, updates) });
     }
-    this.#inBackground("sweeping the storages", this.#sweep(this.#stop.signal));
-    this.#inBackground("watching the storages", this.#watch(this.#stop.signal));
-    this.#inBackground("notifying hooks of pushes", this.#pushHooks.run(this.#stop.signal));
+    const tasks = [
+      new PeriodicTask({ name: "storage_sweep", intervalMs: sweepIntervalMs, firstDelayMs: 0, work: () => this.#sweep() }, this.#deps),
+      new PeriodicTask({ name: "storage_check", intervalMs: watchIntervalMs, work: () => this.#probe() }, this.#deps),
+      this.#pushHooks.task,
+    ];
+    this.#stopped = Promise.all(tasks.map((task) => task.run(this.#stop.signal)));
   }
 
   /** Standalone mode keeps no earlier generations. */
@@ -271,7 +271,8 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     };
     const deleteFiles = await this.#writing(name, () => this.#moving.run(repository.gitDir, free, signal));
     this.#repositories.delete(repository.gitDir);
-    this.#inBackground("deleting a removed repository", deleteFiles());
+    const warn = (error: unknown) => this.#deps.logger.warn("the files of a removed repository are deleted later", { ...name, error });
+    this.#deletions.spawn(deleteFiles().catch(warn));
   }
 
   async list(query: RepositoryQuery, signal: AbortSignal): Promise<readonly RepositoryInfo[]> {
@@ -304,7 +305,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     await this.#pushHooks[Symbol.asyncDispose]();
     // The next start of the node continues what takes longer.
     using deadline = startDeadline(this.#deps.clock, stopTimeoutMs);
-    await abortable(Promise.all(this.#background), deadline.signal).catch(() => {});
+    await abortable(Promise.all([this.#stopped, this.#deletions.settled()]), deadline.signal).catch(() => {});
   }
 
   async #finish(storage: StorageDirectory, relativePath: string, updates: readonly RefUpdate[]): Promise<void> {
@@ -358,30 +359,14 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     }
   }
 
-  async #watch(signal: AbortSignal): Promise<void> {
-    for (;;) {
-      await this.#deps.clock.sleep(watchIntervalMs, signal);
-      for (const storage of this.#storages) await storage.probe();
-    }
+  async #probe(): Promise<void> {
+    for (const storage of this.#storages) await storage.probe();
   }
 
-  async #sweep(signal: AbortSignal): Promise<void> {
-    const { clock } = this.#deps;
-    for (;;) {
-      for (const storage of this.#storages)
-        if (storage.status.writeable) this.#inBackground("sweeping a storage", sweepDrafts(storage, clock));
-      await clock.sleep(sweepIntervalMs, signal);
-    }
-  }
-
-  /** Runs work in the background and logs its failure. */
-  #inBackground(what: string, work: Promise<void>): void {
-    const done = work
-      .catch((error: unknown) => {
-        if (!this.#stop.signal.aborted) this.#deps.logger.warn("work on a storage failed", { what, error });
-      })
-      .finally(() => this.#background.delete(done));
-    this.#background.add(done);
+  async #sweep(): Promise<void> {
+    const writeable = this.#storages.filter(({ status }) => status.writeable);
+    const results = await Promise.allSettled(writeable.map((storage) => sweepDrafts(storage, this.#deps.clock)));
+    for (const result of results) if (result.status === "rejected") throw result.reason;
   }
 }
 

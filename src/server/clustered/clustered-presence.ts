@@ -1,140 +1,143 @@
-import type { Clock, Placement } from "../../base/index.ts";
-import type { RepositoryCache } from "../../cache/index.ts";
-import type { Catalog } from "../../catalog/index.ts";
-import type { ClusterLocation, DatabaseLocation, MemberViews, NodeState, RevokedTokens, Takeover } from "../../cluster/index.ts";
+import type { Placement } from "../../base/index.ts";
+import type { NodeState } from "../../cluster/index.ts";
 import {
   confirmDrain,
   endpointsMessage,
   grpcPeerOf,
   lacksStoreProbe,
   leaseChecks,
-  type PeerCredentials,
   parsePeerAddress,
   peerClient,
 } from "../../cluster/index.ts";
-import type { Compactor } from "../../maintenance/index.ts";
+import type { Config } from "../../config/index.ts";
+import type { LoadBalancer } from "../../db/index.ts";
+import type { LfsService } from "../../lfs/index.ts";
+import type { Warmer } from "../../maintenance/index.ts";
+import type { TokenRevocations } from "../../policy/auth/index.ts";
 import type { BootstrapResponse } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
-import type { RepositoryCheck } from "../../repository/index.ts";
-import { type ObjectStore, type ReadLeases, redactStoreUrl } from "../../storage/index.ts";
+import { AuditedRepositories, type Repositories, type RepositoryCheck } from "../../repository/index.ts";
+import { type PublicObjects, type ReadLeases, redactStoreUrl } from "../../storage/index.ts";
 import { describeDatabase, urlsForPeers } from "../database/open-database.ts";
-import type { NodePresence } from "../node-presence.ts";
-import type { EnteredGossip } from "./enter-gossip.ts";
-
-export interface ClusteredPresenceOptions {
-  readonly node: string;
-  readonly clusterId: string;
-  readonly storageName: string;
-  readonly location: ClusterLocation;
-  readonly database: DatabaseLocation;
-}
-
-export interface ClusteredPresenceDeps extends Pick<EnteredGossip, "membership" | "own" | "boundPort" | "check"> {
-  readonly clock: Clock;
-  readonly credentials: PeerCredentials;
-  readonly views: MemberViews;
-  readonly store: ObjectStore;
-  readonly cache: RepositoryCache;
-  readonly catalog: Catalog;
-  readonly background: readonly Promise<unknown>[];
-  readonly revokedTokens: Pick<RevokedTokens, "checks">;
-  readonly leases: ReadLeases;
-  /** The newest record format that the node may write now. */
-  readonly writableFormat: () => number;
-  readonly compactor: Pick<Compactor, "check">;
-  readonly takeover: Pick<Takeover, "check" | "whenWarm" | "handOver">;
-}
+import type { NodePresence } from "../node-mode.ts";
+import type { NodeParts } from "../node-parts.ts";
+import { type ClusterParts, runTasks } from "./run-tasks.ts";
 
 /** A node in its cluster. */
 export class ClusteredPresence implements NodePresence {
   readonly clusterId: string;
   readonly locations: NodePresence["locations"];
-  readonly background: readonly Promise<unknown>[];
-  readonly #options: ClusteredPresenceOptions;
-  readonly #deps: ClusteredPresenceDeps;
+  readonly repositories: Repositories;
+  readonly lfs: LfsService;
+  readonly revocations: TokenRevocations;
+  readonly leases: ReadLeases;
+  readonly warmer: Warmer;
+  readonly publicObjects: PublicObjects | undefined;
+  readonly storageError = "";
+  readonly #config: Config;
+  readonly #parts: NodeParts;
+  readonly #cluster: ClusterParts;
 
-  constructor(options: ClusteredPresenceOptions, deps: ClusteredPresenceDeps) {
-    this.clusterId = options.clusterId;
-    this.locations = { objectStorage: redactStoreUrl(options.location.storeUrl), database: describeDatabase(options.database) };
-    this.background = deps.background;
-    this.#options = options;
-    this.#deps = deps;
+  constructor(config: Config, parts: NodeParts, cluster: ClusterParts) {
+    const { location, databaseLocation, stored, served } = cluster;
+    this.clusterId = stored.clusterId;
+    this.locations = { objectStorage: redactStoreUrl(location.storeUrl), database: describeDatabase(databaseLocation) };
+    this.repositories = parts.audit ? new AuditedRepositories(served.repositories, parts.audit) : served.repositories;
+    this.lfs = served.lfs;
+    this.revocations = served.revokedTokens;
+    this.leases = stored.leases;
+    this.warmer = served.takeover.warmer;
+    this.publicObjects = served.publicObjects;
+    this.#config = config;
+    this.#parts = parts;
+    this.#cluster = cluster;
+  }
+
+  get database(): LoadBalancer | undefined {
+    return this.#cluster.database.balancer;
   }
 
   get gossipAddress(): string {
-    return this.#deps.membership.address;
+    return this.#cluster.gossip.membership.address;
   }
 
   get gossipPort(): number {
-    return this.#deps.boundPort;
+    return this.#cluster.gossip.boundPort;
   }
 
   get membershipProblems(): readonly string[] {
-    return this.#deps.check.problems;
+    return this.#cluster.gossip.check.problems;
   }
 
   get alone(): boolean {
-    return this.#deps.membership.alone;
+    return this.#cluster.gossip.membership.alone;
   }
 
   get cacheBytes(): number {
-    return this.#deps.cache.sizeBytes;
+    return this.#cluster.stored.cache.sizeBytes;
   }
 
   get checks(): readonly RepositoryCheck[] {
-    const { check, compactor, takeover, revokedTokens, leases, writableFormat } = this.#deps;
-    return [check.check, compactor.check, takeover.check, ...revokedTokens.checks, ...leaseChecks(leases, writableFormat())];
+    const { check, writableFormat } = this.#cluster.gossip;
+    const { compactor, takeover, revokedTokens } = this.#cluster.served;
+    return [check.check, compactor.check, takeover.check, ...revokedTokens.checks, ...leaseChecks(this.leases, writableFormat())];
   }
 
   placementOf(relativePath: string): Placement {
-    return this.#deps.catalog.placementOf(relativePath);
+    return this.#cluster.catalog.placementOf(relativePath);
   }
 
   async bootstrap(storeProbe: string, signal: AbortSignal): Promise<BootstrapResponse> {
-    const { node, clusterId, storageName, location, database } = this.#options;
-    const { replicas, seed } = this.#deps.views.current.ring;
-    const decided = this.#deps.membership.ring;
+    const { clock, name: node, views } = this.#parts;
+    const { location, databaseLocation: database, stored } = this.#cluster;
+    const { replicas, seed } = views.current.ring;
+    const decided = this.#cluster.gossip.membership.ring;
     return {
-      clusterId,
+      clusterId: this.clusterId,
       node,
-      storageName,
+      storageName: this.#config.cluster.storageName,
       objectStorageUrl: redactStoreUrl(location.storeUrl),
       objectStorageEmbedded: location.storeEmbedded,
       databaseDirectory: database.kind === "embedded" ? database.directory : "",
       databaseUrls: database.kind === "urls" ? urlsForPeers([database.primary, ...database.replicas]) : [],
-      gossipAddresses: this.#deps.membership.liveAddresses,
+      gossipAddresses: this.#cluster.gossip.membership.liveAddresses,
       replicas,
       hashSeed: String(seed),
       replicasUndecided: decided.replicas === undefined,
       hashSeedUndecided: decided.hashSeed === undefined,
-      endpoints: endpointsMessage(this.#deps.own.current),
-      lacksStoreProbe: await lacksStoreProbe(storeProbe, this.#deps, signal),
+      endpoints: endpointsMessage(this.#cluster.gossip.own.current),
+      lacksStoreProbe: await lacksStoreProbe(storeProbe, { clock, store: stored.store }, signal),
     };
   }
 
+  async runTasks(signal: AbortSignal): Promise<void> {
+    await runTasks(this.#config, this.#parts, this.#cluster, signal);
+  }
+
   async whenWarm(signal: AbortSignal): Promise<void> {
-    await this.#deps.takeover.whenWarm(signal);
+    await this.#cluster.served.takeover.whenWarm(signal);
   }
 
   async handOver(signal: AbortSignal): Promise<void> {
-    await this.#deps.takeover.handOver(signal);
+    await this.#cluster.served.takeover.handOver(signal);
   }
 
   announce(state: NodeState): void {
-    this.#deps.membership.setState(state);
-    if (state === "draining") void this.#deps.leases.release();
+    this.#cluster.gossip.membership.setState(state);
+    if (state === "draining") void this.leases.release();
   }
 
   confirmDrain(signal: AbortSignal): Promise<readonly string[]> {
-    const { clock, views, membership, credentials } = this.#deps;
+    const { clock, views, name: self } = this.#parts;
+    const { credentials, gossip } = this.#cluster;
     return confirmDrain(
       {
         clock,
         views,
-        pushPull: ({ gossipAddress }, limited) => membership.pushPull(parsePeerAddress(gossipAddress), limited),
+        pushPull: ({ gossipAddress }, limited) => gossip.membership.pushPull(parsePeerAddress(gossipAddress), limited),
         ownStatusAt: async (member, limited) => {
           await using client = peerClient(grpcPeerOf(member), credentials);
           const { members } = await client.cluster.listMembers({}, { signal: limited });
-          return members.find(({ name }) => name === this.#options.node)?.status;
+          return members.find(({ name }) => name === self)?.status;
         },
       },
       signal,
@@ -143,11 +146,11 @@ export class ClusteredPresence implements NodePresence {
 
   async leave(signal: AbortSignal): Promise<void> {
     // Members that see this node leave look for the marks at once.
-    await this.#deps.leases.release();
-    await this.#deps.membership.leave(signal);
+    await this.leases.release();
+    await this.#cluster.gossip.membership.leave(signal);
   }
 
   async destroy(): Promise<void> {
-    await this.#deps.membership.destroy();
+    await this.#cluster.gossip.membership.destroy();
   }
 }

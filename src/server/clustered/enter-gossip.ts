@@ -1,7 +1,8 @@
 import { CodedError, packageVersion, startDeadline } from "../../base/index.ts";
-import type { ClusterLocation, StoreWatch } from "../../cluster/index.ts";
+import type { ClusterLocation } from "../../cluster/index.ts";
 import {
   checkSameStore,
+  checkStorageName,
   clusterIdCodec,
   type DecidedRing,
   defaultRing,
@@ -29,77 +30,87 @@ import {
   persistRing,
   type QueryPeersDeps,
   queryMembers,
+  queryOnce,
   readPersistedPeers,
   readPersistedRing,
   ringConflicts,
+  writableRecordFormat,
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import { createClusterGuard } from "../../gossip/index.ts";
-import type { ObjectStore } from "../../storage/index.ts";
-import { disposeAsync } from "../close-stack.ts";
+import { newestRecordFormat } from "../../storage/index.ts";
+import { dispose, disposeAsync } from "../close-stack.ts";
+import type { Advertisement } from "../listeners/advertisement.ts";
 import { wantedAddress } from "../listeners/listeners.ts";
 import { NodeEndpoints } from "../listeners/node-endpoints.ts";
 import type { NodeParts } from "../node-parts.ts";
 import { type OpenedGossip, openGossip } from "./open-gossip.ts";
+import type { OpenedStorage } from "./open-storage.ts";
 
 /** How long a start waits for the members that the node knew before it stopped. */
 const persistedPeersTimeoutMs = 2000;
 
-export interface EnterGossip extends FirstContact {
+export interface EnterGossip {
   readonly config: Config;
   readonly parts: NodeParts;
+  readonly advertisement: Advertisement;
   readonly location: ClusterLocation;
-  readonly clusterId: string;
-  /** What the data directory says about peers and the ring still holds after a move to a copy of the store. */
-  readonly originId: string;
   readonly calls: QueryPeersDeps;
   readonly credentials: PeerCredentials;
-  readonly store: StoreWatch;
-  readonly objectStore: ObjectStore;
+  /** What the data directory says about peers and the ring belongs to `originId`, which still holds after a move to a copy of the store. */
+  readonly stored: OpenedStorage;
 }
 
-/** A node's part in its cluster's gossip. The caller runs `loop`, `monitor` and `check`. */
-export interface EnteredGossip {
+/** A node's part in its cluster's gossip. The caller runs the tasks of `loop`, `monitor` and `check`. */
+export interface StartedGossip {
+  /** The responses of the join targets, before this node gossiped. */
+  readonly contact: FirstContact;
   readonly membership: Membership;
   readonly own: OwnEndpoints;
   readonly boundPort: number;
+  readonly probes: ProbeResponder;
   readonly loop: JoinLoop;
   readonly monitor: PeerMonitor;
   readonly check: MembershipCheck;
+  /** The newest record format that every member reads. It allows for peers that this node has not met since its start. */
+  readonly recordFormat: () => number;
+  /** The same, limited by `storage.max_record_format`. */
+  readonly writableFormat: () => number;
 }
 
-/**
- * Starts gossip in the state `warming` and tries once to join: through the join targets, and through the members that the node knew
- * before it stopped. Errors: `failed_precondition` if another live node has this name, `cluster_mismatch`; `unauthenticated` or
- * `permission_denied` if the members refuse this node's token.
- */
-export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Promise<EnteredGossip> {
-  const { parts, response, clusterId, calls, credentials, store } = enter;
-  const { clock, random, logger, metrics, views, status, closing } = parts;
-  const checkStore = (member: PeerResponse, limited: AbortSignal) =>
-    checkSameStore(member, { ...calls, store: enter.objectStore }, limited);
+/** Queries the join targets once, and starts gossip in the state `warming`. Errors: `cluster_mismatch`, `failed_precondition`. */
+export async function startGossip(enter: EnterGossip, signal: AbortSignal): Promise<StartedGossip> {
+  const { config, parts, advertisement, calls, credentials } = enter;
+  const { clock, random, logger, metrics, tasks, views, status, closing, targets, dataDir } = parts;
+  const { clusterId, originId, storeWatch: store } = enter.stored;
+  status.waitFor("the other members");
+  const contact = await queryOnce(targets, clusterId, calls, signal);
+  const { response } = contact;
+  if (response) checkStorageName(config.cluster.storageName, response);
   signal.throwIfAborted();
-  if (response) await checkStore(response, signal);
-  const { membership, own, gossip } = await startMembership(enter);
+  if (response) await checkStore(enter, response, signal);
+
+  const { membership, own, gossip } = await startMembership(enter, response);
   const network = peerNetwork(credentials, { resolve: calls.resolve, ping: (to, options) => gossip.member.ping(to, options) });
   const inbound = new InboundTest({ clock, logger, network, own });
   const pushPull = membership.pushPull.bind(membership);
-  const monitor = new PeerMonitor({ clock, random, logger, views, status, network, clusterId, own, inbound, store, pushPull });
-  closing.use("peer monitor", monitor, (part) => part[Symbol.dispose]());
-  parts.probes.set(new ProbeResponder({ clock, network, clusterId, monitor, store, status }));
+  const monitor = new PeerMonitor({ clock, random, logger, tasks, views, status, network, clusterId, own, inbound, store, pushPull });
+  closing.use("peer monitor", monitor, dispose);
+  const probes = new ProbeResponder({ clock, network, clusterId, monitor, store, status });
 
-  const { grpc, grpcs } = parts.listeners.advertisement.bound;
-  const bound = { grpc, grpcs, gossip: { host: enter.config.gossip.host, port: gossip.boundPort } };
-  const loop = new JoinLoop(parts.targets, {
+  const { grpc, grpcs } = advertisement.bound;
+  const bound = { grpc, grpcs, gossip: { host: config.gossip.host, port: gossip.boundPort } };
+  const loop = new JoinLoop(targets, {
     ...calls,
+    tasks,
     clusterId,
     self: parts.name,
     // A member of version 0.1.0 reports its ring settings only in a response.
     isKnown: (target, address) =>
       isOwnAddress(target, address, bound, own) || (isDecided(membership.ring) && isMemberAddress(target, address, views.current)),
-    isMember: (response) => isMember(response, views.current),
+    isMember: (member) => isMember(member, views.current),
     join: async (member, limited) => {
-      await checkStore(member, limited);
+      await checkStore(enter, member, limited);
       return await joinSeed(member, { clock, own, membership, monitor, view: () => views.current }, limited);
     },
     inherit: ({ decidedRing }) => membership.inherit(decidedRing),
@@ -109,9 +120,16 @@ export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Prom
       "Join addresses that were refused because they belong to another cluster",
     ),
   });
+  closing.use(
+    "join loop",
+    views.onChange(() => loop.noteMembers()),
+    dispose,
+  );
   const check = new MembershipCheck({
     clock,
+    random,
     logger,
+    tasks,
     metrics,
     problems: () => (status.state === "draining" ? [] : [...loop.problems, ...monitor.problems, ...ringConflicts(views.current)]),
     notes: () => [
@@ -119,22 +137,38 @@ export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Prom
       ...monitor.olderPeers.map((name) => `${name} has an older version and cannot verify the paths to this node`),
     ],
   });
-  await joinPersistedPeers(membership, enter, signal);
-  if (response) await loop.round(true, signal);
-  else {
-    // The node starts to serve, and the loop joins later.
-    loop.startWith(enter.errors);
-    const known = await queryKnownMembers(enter, signal);
-    if (known) await checkStore(known, signal);
-    membership.inherit(known?.decidedRing ?? {});
-  }
-  return { membership, own, boundPort: gossip.boundPort, loop, monitor, check };
+  const expected = readPersistedPeers(dataDir, originId)?.recordFormat ?? (targets.length > 0 ? 1 : newestRecordFormat);
+  const recordFormat = writableRecordFormat(membership, expected);
+  const writableFormat = () => Math.min(recordFormat(), config.storage.maxRecordFormat ?? newestRecordFormat);
+  return { contact, membership, own, boundPort: gossip.boundPort, probes, loop, monitor, check, recordFormat, writableFormat };
 }
 
-async function startMembership(enter: EnterGossip): Promise<{ membership: Membership; own: OwnEndpoints; gossip: OpenedGossip }> {
-  const { config, parts, clusterId, calls } = enter;
-  const { name, dataDir, listeners, persistedPorts, avoidPorts, closing } = parts;
-  const { advertisement } = listeners;
+/**
+ * Tries once to join: through the members that the node knew before it stopped, and through the join targets. Errors:
+ * `failed_precondition` if another live node has this name, `cluster_mismatch`; `unauthenticated` or `permission_denied` if the members
+ * refuse this node's token.
+ */
+export async function joinCluster(enter: EnterGossip, { contact, membership, loop }: StartedGossip, signal: AbortSignal): Promise<void> {
+  await joinPersistedPeers(membership, enter, signal);
+  if (contact.response) return await loop.round(true, signal);
+  // The node starts to serve, and the loop joins later.
+  loop.startWith(contact.errors);
+  const known = await queryKnownMembers(enter, signal);
+  if (known) await checkStore(enter, known, signal);
+  membership.inherit(known?.decidedRing ?? {});
+}
+
+async function checkStore({ calls, stored }: EnterGossip, member: PeerResponse, signal: AbortSignal): Promise<void> {
+  await checkSameStore(member, { ...calls, store: stored.store }, signal);
+}
+
+async function startMembership(
+  enter: EnterGossip,
+  response: PeerResponse | undefined,
+): Promise<{ membership: Membership; own: OwnEndpoints; gossip: OpenedGossip }> {
+  const { config, parts, advertisement, calls } = enter;
+  const { clock, random, logger, metrics, bindGossip, name, dataDir, persistedPorts, avoidPorts, views, closing } = parts;
+  const { clusterId } = enter.stored;
   const { grpcAddress, grpcsAddress, httpUrl } = advertisement.current;
   const { weight, zone, requireId, storageName } = config.cluster;
   const addresses = { grpcAddress: grpcsAddress ?? grpcAddress, grpcTls: grpcsAddress !== undefined, httpUrl };
@@ -146,12 +180,12 @@ async function startMembership(enter: EnterGossip): Promise<{ membership: Member
   const wanted = wantedAddress(config.gossip, persistedPorts?.gossip, avoidPorts);
   const gossip = await openGossip(
     { name, config, wanted, avoidPorts, meta },
-    { ...parts, guard, ownHost: advertisement.host, resolve: calls.resolve },
+    { clock, random, logger, metrics, bindGossip, guard, ownHost: advertisement.host, resolve: calls.resolve },
   );
-  const { ring, onInherited } = initialRing(enter);
+  const { ring, onInherited } = initialRing(enter, response);
   const membership = closing.use(
     "gossip",
-    new Membership({ ring, storageName, facts }, { ...parts, member: gossip.member, onInherited }),
+    new Membership({ ring, storageName, facts }, { clock, logger, metrics, views, member: gossip.member, onInherited }),
     disposeAsync,
   );
   const own = new NodeEndpoints({ ...gossip, name, supportsProbe: true }, advertisement, (endpoints) => {
@@ -162,7 +196,10 @@ async function startMembership(enter: EnterGossip): Promise<{ membership: Member
 }
 
 /** The ring settings in this order: configured, a member's, inherited at an earlier start. Only a node that joins nobody takes the defaults. */
-function initialRing({ config, parts, location, response, originId }: EnterGossip): {
+function initialRing(
+  { config, parts, location, stored: { originId } }: EnterGossip,
+  response: PeerResponse | undefined,
+): {
   ring: DecidedRing;
   onInherited: (ring: DecidedRing) => void;
 } {
@@ -191,8 +228,8 @@ function persist(what: string, { logger }: NodeParts, write: () => void): void {
 }
 
 /** Gossip itself retries the members that do not respond now. */
-async function joinPersistedPeers(membership: Membership, { parts, originId }: EnterGossip, signal: AbortSignal): Promise<void> {
-  const peers = (readPersistedPeers(parts.dataDir, originId)?.gossip ?? []).filter((address) => address !== membership.address);
+async function joinPersistedPeers(membership: Membership, { parts, stored }: EnterGossip, signal: AbortSignal): Promise<void> {
+  const peers = (readPersistedPeers(parts.dataDir, stored.originId)?.gossip ?? []).filter((address) => address !== membership.address);
   if (peers.length === 0) return;
   using deadline = startDeadline(parts.clock, persistedPeersTimeoutMs, signal);
   try {

@@ -1,7 +1,7 @@
 import { abortable, type Clock, CodedError, type Random, startDeadline } from "../../base/index.ts";
 import { gossipEncryption } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
-import { bindUdpTcp, type ClusterGuard, createMember, type LocalMember } from "../../gossip/index.ts";
+import { type ClusterGuard, createMember, type LocalMember, type TransportFactory } from "../../gossip/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
 import { listenOnFree, type WantedAddress } from "../listeners/free-port.ts";
 import type { NodeEndpointsOptions } from "../listeners/node-endpoints.ts";
@@ -20,6 +20,7 @@ export interface OpenGossipDeps {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  readonly bindGossip: TransportFactory;
   readonly guard: ClusterGuard;
   readonly ownHost: OwnHost;
   readonly resolve: (host: string) => Promise<readonly string[]>;
@@ -39,7 +40,7 @@ export async function openGossip(options: OpenGossipOptions, deps: OpenGossipDep
   const { cluster, advertiseHost, advertisePorts } = config;
   const { clock, random, logger, metrics, guard, ownHost } = deps;
   const resolved = advertiseHost === undefined ? [] : await resolveAdvertised(advertiseHost, deps);
-  const transport = await listenOnFree("gossip", wanted, avoidPorts, (host, port) => bindUdpTcp({ host, port }, deps));
+  const transport = await listenOnFree("gossip", wanted, avoidPorts, (host, port) => deps.bindGossip({ host, port }));
   const bound = transport.address;
   const gossipHost = (chosen: string | undefined) => ownHost.gossipHostFor(bound.host, chosen, advertiseHost, resolved);
   const gossipPort = advertisePorts?.gossip ?? bound.port;

@@ -1,78 +1,150 @@
+import type { EventEmitter } from "node:events";
+import { join } from "node:path";
 import { afterPollPhase, CodedError } from "../../base/index.ts";
-import type { ClusterLocation } from "../../cluster/index.ts";
-import { checkSourceStopped, followMove, isMarked, markDataDir, openClusterStore, peerCalls, verifyStore } from "../../cluster/index.ts";
+import { createRepositoryCache, type RepositoryCache } from "../../cache/index.ts";
+import type { Catalog } from "../../catalog/index.ts";
+import {
+  CacheWatch,
+  type ClusterLocation,
+  checkSourceStopped,
+  copyHolders,
+  endLeasesOfGoneMembers,
+  followMove,
+  isMarked,
+  leasePeers,
+  markDataDir,
+  openClusterStore,
+  type PeerCredentials,
+  type QueryPeersDeps,
+  RecallClients,
+  StoreWatch,
+  verifyStore,
+} from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
+import { noMetrics } from "../../observability/index.ts";
+import { recordsLostToStore } from "../../repository/index.ts";
 import {
   ChangeTracker,
   createRepositoryStorage,
+  type Generation,
   type ObjectStore,
   type ProbedRepositoryStorage,
-  type ReadLeases,
-  type RepositoryStorageDeps,
+  ReadLeases,
   type StoreIdentity,
   trackedStore,
 } from "../../storage/index.ts";
-import { disposeAsync } from "../close-stack.ts";
-import { type OpenLeasesDeps, openLeases } from "./open-leases.ts";
+import { dispose, disposeAsync } from "../close-stack.ts";
+import type { NodeParts } from "../node-parts.ts";
 
-export interface OpenStorageDeps extends OpenLeasesDeps {
-  readonly onWaiting: (reason: string) => void;
+/** What the storage reports to the parts that build on it. Listeners must not throw. */
+export type StorageEvents = EventEmitter<{
+  /** This node has written a generation. `previous` is the newest one that it knew before. */
+  written: [generation: Generation, previous: Generation | undefined];
+  /** This node's read lease was revoked, and it has a new one to announce. */
+  newLease: [];
+}>;
+
+export interface OpenStorageDeps {
+  readonly location: ClusterLocation;
+  readonly credentials: PeerCredentials;
+  readonly calls: QueryPeersDeps;
+  readonly catalog: Pick<Catalog, "placementOf">;
   /** The newest record format that every member reads. */
   readonly recordFormat: () => number;
-  readonly lostRecords: (path: string, signal: AbortSignal) => Promise<readonly string[]>;
-  readonly onWritten: NonNullable<RepositoryStorageDeps["onWritten"]>;
+  readonly events: StorageEvents;
 }
 
-/** A verified object store and the cluster in it. The node closes both. */
-export interface OpenedStorage extends StoreIdentity {
+/** A verified object store, the cluster in it, and this node's cache of it. The node closes them. */
+export interface OpenedStorage extends Pick<StoreIdentity, "clusterId" | "originId"> {
   readonly store: ObjectStore;
+  readonly storeWatch: StoreWatch;
   readonly storage: ProbedRepositoryStorage;
   readonly leases: ReadLeases;
+  readonly cache: RepositoryCache;
+  readonly cacheDir: string;
+  readonly cacheWatch: CacheWatch;
 }
 
 /**
- * Opens the cluster's object store, however long that takes, and marks the data directory with the cluster's id.
+ * Opens the cluster's object store, however long that takes, marks the data directory with the cluster's id, and opens the cache.
  * Errors: `cluster_mismatch`, `failed_precondition`, `bad_config`, the signal's reason.
  */
-export async function openStorage(
-  config: Config,
-  location: ClusterLocation,
-  { node, onWaiting, recordFormat, lostRecords, onWritten, ...forLeases }: OpenStorageDeps,
-  signal: AbortSignal,
-): Promise<OpenedStorage> {
-  const { clock, random, logger, metrics, tracer, closing, dataDir, name } = node;
-  const deps = { clock, random, logger, metrics, tracer, onWaiting };
+export async function openStorage(config: Config, parts: NodeParts, deps: OpenStorageDeps, signal: AbortSignal): Promise<OpenedStorage> {
+  const { clock, random, logger, metrics, tracer, tasks, closing, dataDir, name, status, views, openStore } = parts;
+  const { location, credentials, calls, recordFormat, events } = deps;
+  const onWaiting = status.waitFor;
   onWaiting("the object store");
   const storeOptions = { servedBefore: isMarked(dataDir), publicEndpoint: config.objectStorage.publicUrl };
-  const opened = await openClusterStore(location.storeUrl, storeOptions, deps, signal);
-  closing.use("object store", opened, disposeAsync);
-  const changes = closing.use("change marks", new ChangeTracker({ ...deps, store: opened }), disposeAsync);
+  const storeDeps = { clock, random, logger, metrics, tracer, openStore, onWaiting };
+  const opened = closing.use("object store", await openClusterStore(location.storeUrl, storeOptions, storeDeps, signal), disposeAsync);
+  const changes = closing.use("change marks", new ChangeTracker({ clock, random, logger, tasks, store: opened }), disposeAsync);
   const store = trackedStore(opened, changes);
-  const leases = await openLeases(config, { url: location.storeUrl, store }, { ...forLeases, node });
+  const leases = await openLeases(config, parts, deps, store);
+
   const { retentionMs: keepMs, pendingTimeoutMs: pendingMs, epochIntervalMs: epochMs, maxRecordFormat } = config.storage;
-  const options = { writer: name, keepMs, pendingMs, epochMs, maxRecordFormat };
-  const storage = closing.use(
-    "storage",
-    createRepositoryStorage(options, {
-      ...deps,
+  const peers = () => copyHolders(views.current, config.cluster.storageName, credentials);
+  const storage = createRepositoryStorage(
+    { writer: name, keepMs, pendingMs, epochMs, maxRecordFormat },
+    {
+      clock,
+      random,
+      logger,
+      metrics,
+      tasks,
       store,
       leases,
       changes,
       sharedRecordFormat: recordFormat,
-      lostRecords,
-      onWritten,
+      lostRecords: (path, limited) => recordsLostToStore(path, peers(), clock, limited),
+      onWritten: (generation, previous) => void events.emit("written", generation, previous),
       gathered: afterPollPhase,
-    }),
-    disposeAsync,
+    },
   );
-  const calls = peerCalls({ ...forLeases.credentials, self: name, cluster: config.cluster }, deps);
-  const checkCopy = (copy: StoreIdentity, limited: AbortSignal) => checkSourceStopped(copy, node, calls, limited);
-  const identity = await verifyStore({ ...deps, store, storage, checkCopy, namedByMember: location.clusterId !== undefined }, signal);
-  checkClusterId(identity.clusterId, location.clusterId);
+  closing.use("storage", storage, disposeAsync);
+
+  const checkCopy = (copy: StoreIdentity, limited: AbortSignal) => checkSourceStopped(copy, parts, calls, limited);
+  const namedByMember = location.clusterId !== undefined;
+  const identity = await verifyStore({ clock, random, logger, onWaiting, store, storage, checkCopy, namedByMember }, signal);
+  const { clusterId, originId } = identity;
+  checkClusterId(clusterId, location.clusterId);
   signal.throwIfAborted();
   followMove(dataDir, identity);
-  markDataDir(dataDir, identity.clusterId);
-  return { store, storage, leases, ...identity };
+  markDataDir(dataDir, clusterId);
+  const probe = async (maxAgeMs: number, limited: AbortSignal) => await store.probe?.(maxAgeMs, limited);
+  const storeWatch = new StoreWatch({ clock, random, logger, tasks, probe });
+
+  const { maxBytes, minFreeBytes, dir: cacheDir = join(dataDir, "cache") } = config.cache;
+  const cache = await createRepositoryCache(
+    { dir: cacheDir, maxBytes, minFreeBytes },
+    { clock, random, logger, metrics, tracer, tasks, storage },
+  );
+  closing.use("cache", cache, disposeAsync);
+  storage.cacheRefTablesIn(cache.refTables);
+  const cacheWatch = new CacheWatch({ clock, random, logger, tasks, status, probe: () => cache.checkHealth() });
+  await cacheWatch.task.runOnce(signal);
+  return { clusterId, originId, store, storeWatch, storage, leases, cache, cacheDir, cacheWatch };
+}
+
+/** Sets up the node's part in the protocol of read leases. It takes a lease itself if the store is a bucket, unless leases are turned off. */
+async function openLeases(config: Config, parts: NodeParts, deps: OpenStorageDeps, mainStore: ObjectStore): Promise<ReadLeases> {
+  const { clock, random, logger, metrics, tracer, tasks, closing, views, openStore } = parts;
+  const { location, credentials, catalog, events } = deps;
+  const holdsLease = config.storage.readLeases !== false && !location.storeUrl.startsWith("file:");
+  // Its own request queue and connections: renewals must not wait behind transfers. The gauges describe the main store.
+  const storeDeps = { clock, random, logger, tracer, metrics: { ...metrics, gauge: noMetrics.gauge } };
+  const store = holdsLease ? closing.use("lease store", await openStore(location.storeUrl, storeDeps), disposeAsync) : mainStore;
+  const clients = closing.use("recalls", new RecallClients(credentials), dispose);
+  const placementOf = (path: string) => catalog.placementOf(path);
+  const peers = leasePeers(config.cluster.storageName, { views, placementOf, sendRecall: clients.send });
+  const onNewLease = () => void events.emit("newLease");
+  const leases = new ReadLeases({ holdsLease }, { clock, random, logger, metrics, tasks, store, peers, onNewLease });
+  closing.use("read leases", leases, dispose);
+  const watch = endLeasesOfGoneMembers(views, (lease) => {
+    clients.forget(lease.id);
+    leases.endInBackground(lease);
+  });
+  closing.use("leases of members", watch, dispose);
+  return leases;
 }
 
 function checkClusterId(found: string, named: string | undefined): void {

@@ -1,21 +1,16 @@
 import { createHash } from "node:crypto";
-import { Backoff, type Clock, CodedError, decodeUrlPart, type LateInit, type Random, standardPostgresUrl } from "../../base/index.ts";
-import { startEmbeddedPostgres } from "../../catalog/index.ts";
+import { abortable, CodedError, decodeUrlPart, deferred, standardPostgresUrl } from "../../base/index.ts";
+import { type CatalogDatabase, startEmbeddedPostgres } from "../../catalog/index.ts";
 import type { DatabaseLocation } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import { connectRedis, createLoadBalancer, type GivenLoadBalancerOptions, type LoadBalancer, Switches } from "../../db/index.ts";
 import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
-import { type CloseStack, disposeAsync } from "../close-stack.ts";
+import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
+import { CloseStack, disposeAsync } from "../close-stack.ts";
 
-interface OpenDatabaseDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
+interface OpenDatabaseDeps extends TaskDeps {
   readonly metrics: Metrics;
   readonly tracer?: Tracer | undefined;
-  readonly closing: CloseStack;
-  readonly database: LateInit<LoadBalancer>;
-  readonly settings: DatabaseSettings;
 }
 
 /** How the node uses the servers, wherever they are. */
@@ -62,70 +57,113 @@ function withoutPassword(given: string): string {
   return url.href;
 }
 
-/**
- * Opens the database and sets `deps.database`. Retries until it succeeds or `signal` aborts. Never rejects: without a database the node
- * serves everything but listings, and reports the reason.
- */
-export async function openDatabase(location: DatabaseLocation, deps: OpenDatabaseDeps, signal: AbortSignal): Promise<void> {
-  if (location.kind === "none") {
-    deps.database.setReason("no database is known to this node; set database.url");
-    return;
+/** A node's database. Until it is open the node serves everything but listings, and reports the reason. */
+export class NodeDatabase implements CatalogDatabase, AsyncDisposable {
+  readonly #deps: OpenDatabaseDeps;
+  readonly #closing: CloseStack;
+  readonly #opened = deferred<LoadBalancer>();
+  #balancer: LoadBalancer | undefined;
+  #problem = "the database is starting";
+  /** An error that no retry can cure. */
+  #badConfig: CodedError | undefined;
+
+  constructor(deps: OpenDatabaseDeps) {
+    this.#deps = deps;
+    this.#closing = new CloseStack(deps.logger);
   }
-  deps.database.setReason("the database is starting");
-  const backoff = new Backoff({ firstMs: 1000, maxMs: 60_000 }, deps);
-  while (!signal.aborted) {
-    try {
-      await open(location, deps, signal);
-      return;
-    } catch (error) {
-      if (signal.aborted) return;
-      deps.database.setReason(`${error instanceof Error ? error.message : "the database cannot be opened"}; database.url names another`);
-      deps.logger.error("the node serves without a database: listings fail, everything else works", {
-        error,
-        database: describeDatabase(location),
-      });
-      if (CodedError.is(error, "bad_config")) return;
+
+  get balancer(): LoadBalancer | undefined {
+    return this.#balancer;
+  }
+
+  get problem(): string {
+    return this.#problem;
+  }
+
+  whenOpen(signal: AbortSignal): Promise<LoadBalancer> {
+    return abortable(this.#opened.promise, signal);
+  }
+
+  /** The task that tries to open the database until it succeeds. Undefined if there is no database. */
+  openTask(location: DatabaseLocation, settings: DatabaseSettings): PeriodicTask | undefined {
+    if (location.kind === "none") {
+      this.#problem = "no database is known to this node; set database.url";
+      return undefined;
     }
-    await backoff.wait(signal).catch(() => {});
+    const { clock, random, logger, tasks } = this.#deps;
+    return new PeriodicTask(
+      {
+        name: "database_start",
+        work: (signal) => this.#open(location, settings, signal),
+        firstDelayMs: 0,
+        intervalMs: Number.POSITIVE_INFINITY,
+        retry: { firstMs: 1000, maxMs: 60_000 },
+        failureLog: { level: "error", message: "the node serves without a database: listings fail, everything else works" },
+      },
+      { clock, random, tasks, logger: logger.child({ database: describeDatabase(location) }) },
+    );
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#closing.close();
+  }
+
+  async #open(location: KnownLocation, settings: DatabaseSettings, signal: AbortSignal): Promise<void> {
+    if (this.#balancer) return;
+    if (this.#badConfig) throw this.#badConfig;
+    try {
+      this.#balancer = await openBalancer(location, settings, this.#deps, this.#closing, signal);
+      this.#opened.resolve(this.#balancer);
+    } catch (error) {
+      this.#problem = `${error instanceof Error ? error.message : "the database cannot be opened"}; database.url names another`;
+      if (CodedError.is(error, "bad_config")) this.#badConfig = error;
+      throw error;
+    }
   }
 }
 
-async function open(
-  location: Exclude<DatabaseLocation, { kind: "none" }>,
-  { closing, database, settings, ...parts }: OpenDatabaseDeps,
+type KnownLocation = Exclude<DatabaseLocation, { kind: "none" }>;
+
+async function openBalancer(
+  location: KnownLocation,
+  settings: DatabaseSettings,
+  deps: OpenDatabaseDeps,
+  closing: CloseStack,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<LoadBalancer> {
+  const { clock, random, logger, metrics, tracer } = deps;
   const { balancer, fleetWide, liveNodes } = settings;
   const switches = new Switches(balancer.switches, "web");
   const options = {
     ...balancer,
-    ...(await serversOf(location, { ...parts, closing }, signal)),
+    ...(await serversOf(location, deps, closing, signal)),
     switches,
     followsLateWork: false,
     overload: { ...balancer.overload, ...(fleetWide ? { sharedBy: liveNodes } : {}) },
-    sticking: { ...balancer.sticking, ...(await stickingOptions(settings, { ...parts, closing, switches })) },
+    sticking: { ...balancer.sticking, ...(await stickingOptions(settings, { logger, closing, switches })) },
   };
-  database.set(closing.use("load balancer", await createLoadBalancer(options, parts), disposeAsync));
+  return closing.use("load balancer", await createLoadBalancer(options, { clock, random, logger, metrics, tracer }), disposeAsync);
 }
 
 /** The servers at a location. Starts an embedded one, which `closing` stops. */
 export async function serversOf(
-  location: Exclude<DatabaseLocation, { kind: "none" }>,
-  { closing, ...parts }: Pick<OpenDatabaseDeps, "clock" | "random" | "logger" | "closing">,
+  location: KnownLocation,
+  deps: TaskDeps,
+  closing: CloseStack,
   signal: AbortSignal,
 ): Promise<Pick<GivenLoadBalancerOptions, "primary" | "replicas" | "discovery">> {
   if (location.kind === "urls") {
     const { kind: _kind, ...servers } = location;
     return servers;
   }
-  const server = closing.use("embedded database", await startEmbeddedPostgres({ dir: location.directory }, parts, signal), disposeAsync);
+  const server = closing.use("embedded database", await startEmbeddedPostgres({ dir: location.directory }, deps, signal), disposeAsync);
   return { primary: server.url() };
 }
 
 /** The options for sticking, with a connection to Redis if that is the store. */
 async function stickingOptions(
   { balancer, sticking: { store, redisUrl, secrets }, clusterId }: DatabaseSettings,
-  { closing, logger, switches }: Pick<OpenDatabaseDeps, "closing" | "logger"> & { readonly switches: Switches },
+  { closing, logger, switches }: { readonly closing: CloseStack; readonly logger: Logger; readonly switches: Switches },
 ) {
   if (store === "redis" && redisUrl !== undefined) {
     const { expirationMs } = balancer.sticking ?? {};

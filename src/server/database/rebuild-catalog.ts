@@ -36,20 +36,25 @@ export async function rebuildCatalog(config: Config, options: RebuildCatalogOpti
     throw new CodedError("failed_precondition", "a node with [[storage]] directories has no catalog: it lists what is on its disks");
   }
   const parts = { clock: systemClock, random: systemRandom, logger: damageLogger(options.onDamaged), metrics: noMetrics };
+  const { clock, random, logger } = parts;
   const closing = new CloseStack(silentLogger);
   try {
     const dataDir = config.dataDir ?? defaultDataDir(process.env);
     const location = knownLocation(config, dataDir, false);
     if (!location || (location.storeEmbedded && !existsSync(fileURLToPath(location.storeUrl)))) throw noStore();
     const store = closing.use("object store", await openObjectStore(location.storeUrl, parts), disposeAsync);
-    const identity = await readStoreIdentity({ ...parts, store }, signal);
+    const identity = await readStoreIdentity({ clock, random, store }, signal);
     if (!identity) throw noStore();
     const databaseLocation = databaseOf(config, dataDir, location, identity.clusterId);
-    const servers = await serversOf(databaseLocation, { ...parts, closing }, signal);
+    const servers = await serversOf(databaseLocation, parts, closing, signal);
     const opened = await createLoadBalancer({ ...config.database.balancer, ...servers, applicationName: "gitaly catalog rebuild" }, parts);
     const database = closing.use("database", opened, disposeAsync);
-    const source = createRepositorySource(new RepositoryScan({ ...parts, store }));
-    return await rebuild({ ...options, clusterId: identity.originId }, { ...parts, database, source, onPage: options.onProgress }, signal);
+    const source = createRepositorySource(new RepositoryScan({ clock, random, store }));
+    return await rebuild(
+      { ...options, clusterId: identity.originId },
+      { clock, random, logger, database, source, onPage: options.onProgress },
+      signal,
+    );
   } finally {
     await closing.close();
   }

@@ -1,25 +1,25 @@
 import { type ChangeSource, Reconciler, type RequiredReconcilerOptions } from "../../catalog/index.ts";
 import type { MemberViews } from "../../cluster/index.ts";
+import type { LoadBalancer } from "../../db/index.ts";
 import { createRepositorySource } from "../../repository/index.ts";
 import { changedRepositories, type ObjectStore, RepositoryScan } from "../../storage/index.ts";
 import type { NodeParts } from "../node-parts.ts";
 
 /**
- * Reconciles the catalog with the object store, from when the node has a database until `signal` aborts. An interval of 0 disables it.
+ * Reconciles the catalog with the object store, until `signal` aborts. An interval of 0 disables it.
  * Never rejects.
  */
 export async function reconcileCatalog(
   options: RequiredReconcilerOptions,
-  deps: Pick<NodeParts, "clock" | "random" | "logger" | "metrics" | "database" | "views" | "status"> & {
+  deps: Pick<NodeParts, "clock" | "random" | "logger" | "metrics" | "tasks" | "views" | "status"> & {
+    readonly database: LoadBalancer;
     readonly store: ObjectStore;
     readonly areMarksComplete: () => boolean;
   },
   signal: AbortSignal,
 ): Promise<void> {
-  const { clock, random, logger, metrics, views, store } = deps;
-  if (options.intervalMs === 0) return;
-  const database = await deps.database.wait(signal).catch(() => undefined);
-  if (!database || signal.aborted) return;
+  const { clock, random, logger, metrics, tasks, views, database, store } = deps;
+  if (options.intervalMs === 0 || signal.aborted) return;
   const source = createRepositorySource(new RepositoryScan({ store, clock, random }));
   const changes: ChangeSource = {
     areComplete: deps.areMarksComplete,
@@ -30,7 +30,7 @@ export async function reconcileCatalog(
       ? "the database has another cluster's catalog; correct database.url, or run gitaly catalog rebuild"
       : "";
   };
-  await using reconciler = new Reconciler(options, { database, source, changes, clock, random, logger, metrics, onOwner });
+  await using reconciler = new Reconciler(options, { database, source, changes, clock, random, logger, metrics, tasks, onOwner });
   // A member that fails may have committed changes without recording them in the catalog.
   using _watch = onMemberFailed(views, () => reconciler.ask());
   await new Promise((resolve) => signal.addEventListener("abort", resolve, { once: true }));

@@ -4,7 +4,7 @@ import type { ServicesDeps } from "../../grpc/services/index.ts";
 import { Pipeline, type PipelineDeps } from "../../policy/admission/index.ts";
 
 interface Deps extends Omit<PipelineDeps, "exists"> {
-  readonly services: Pick<ServicesDeps, "repositories">;
+  readonly repositories: ServicesDeps["repositories"];
   readonly clock: Clock;
 }
 
@@ -12,11 +12,9 @@ interface Deps extends Omit<PipelineDeps, "exists"> {
 const staleLookupMs = 3000;
 
 /** The pipeline that both listeners share. */
-export function createPipeline(config: Config, { services: { repositories }, limits, audit, clock }: Deps): Pipeline {
+export function createPipeline(config: Config, { repositories, limits, audit, clock }: Deps): Pipeline {
   const lookUp = async (name: KnownRepository, signal: AbortSignal) =>
-    name.id === undefined
-      ? await repositories.value.exists(name, signal)
-      : (await repositories.value.generations?.idOf(name, signal)) === name.id;
+    name.id === undefined ? await repositories().exists(name, signal) : (await repositories().generations?.idOf(name, signal)) === name.id;
   const lookUpBriefly = async (name: KnownRepository, signal: AbortSignal) => {
     using deadline = startDeadline(clock, staleLookupMs, signal);
     try {

@@ -1,61 +1,32 @@
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { createServer as createTcpServer } from "node:net";
-import type { Clock, LateInit, Random } from "../../base/index.ts";
-import type { NodeStatus, PersistedPorts } from "../../cluster/index.ts";
+import { CodedError } from "../../base/index.ts";
+import { readPersistedHost } from "../../cluster/index.ts";
 import type { Config, ListenAddress } from "../../config/index.ts";
 import type { LoadBalancer } from "../../db/index.ts";
 import { type RoleEndpointOptions, roleEndpoints, rolePaths } from "../../db/index.ts";
 import { createRpcServer, type RpcServer, rpcNamesOf, type ServiceMap } from "../../grpc/server/index.ts";
-import { createServices, type ServicesDeps, tokenAfterChange } from "../../grpc/services/index.ts";
+import { createServices, tokenAfterChange } from "../../grpc/services/index.ts";
 import type { GatewayDeps } from "../../http/server/index.ts";
 import { createGateway, type Gateway } from "../../http/server/index.ts";
-import type { LfsService } from "../../lfs/index.ts";
-import type { NodeTls } from "../../network/index.ts";
-import type { Logger, MetricsRegistry, Tracer } from "../../observability/index.ts";
+import type { Logger } from "../../observability/index.ts";
 import type { Pipeline } from "../../policy/admission/index.ts";
-import type { AuditLog } from "../../policy/audit/index.ts";
-import { createGrpcAccess, type HttpAccess } from "../../policy/auth/index.ts";
-import type { CallLimits, CallLimitsOptions } from "../../policy/limits/index.ts";
-import type { ReadSpread } from "../../routing/index.ts";
-import type { PublicObjects } from "../../storage/index.ts";
-import { type CloseStack, disposeAsync } from "../close-stack.ts";
+import { createGrpcAccess } from "../../policy/auth/index.ts";
+import type { CallLimitsOptions } from "../../policy/limits/index.ts";
+import { ReadSpread } from "../../routing/index.ts";
+import { disposeAsync } from "../close-stack.ts";
+import { type ListenerFacts, notReadyReason } from "../node-facts.ts";
+import type { NodeMode } from "../node-mode.ts";
+import type { NodeParts } from "../node-parts.ts";
+import type { NodeServices } from "../open-services.ts";
 import { Advertisement } from "./advertisement.ts";
 import { createPipeline } from "./create-pipeline.ts";
 import { listenOnFree, type WantedAddress } from "./free-port.ts";
-import { openHttpAccess } from "./http-access.ts";
 import { openMetricsListener } from "./metrics-listener.ts";
-import type { OwnHost } from "./own-host.ts";
+import { OwnHost } from "./own-host.ts";
 import { prepareSocketPath } from "./unix-socket.ts";
 import { createWebSites } from "./web-sites.ts";
-
-interface ListenersDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
-  readonly metrics: MetricsRegistry;
-  readonly tracer: Tracer | undefined;
-  readonly tls: NodeTls;
-  readonly ownHost: OwnHost;
-  readonly closing: CloseStack;
-  readonly services: ServicesDeps;
-  readonly spread: ReadSpread;
-  readonly limits: CallLimits;
-  readonly audit: AuditLog | undefined;
-  readonly lfsService: LateInit<LfsService>;
-  readonly publicObjects: LateInit<PublicObjects>;
-  /** Set to the access control of the HTTP listener. */
-  readonly httpAccess: LateInit<HttpAccess>;
-  readonly status: NodeStatus;
-  readonly database: LateInit<LoadBalancer>;
-}
-
-/** The gRPC and the HTTP listener, both accepting connections. */
-export interface Listeners {
-  readonly rpc: RpcServer;
-  readonly gateway: Gateway;
-  readonly advertisement: Advertisement;
-}
 
 /** The configured address; if no port is configured, with the port of the last start. */
 export function wantedAddress(configured: ListenAddress, persistedPort: number | undefined, avoid: ReadonlySet<number>): WantedAddress {
@@ -77,44 +48,78 @@ export async function findGrpcPort(wanted: WantedAddress, avoid: ReadonlySet<num
   });
 }
 
-/** Opens the listeners. They accept connections at once; until the node is ready, calls on repositories fail with `node_unavailable`. */
-export async function openListeners(
-  config: Config,
-  grpcPort: number | undefined,
-  persistedPorts: PersistedPorts | undefined,
-  avoid: ReadonlySet<number>,
-  deps: ListenersDeps,
-): Promise<Listeners> {
-  const { tls } = deps;
-  const pipeline = createPipeline(config, deps);
-  const rpc = deps.closing.use("grpc", await createGrpc(config, pipeline, deps), (server) => server.destroy());
-  const grpc = config.grpc && grpcPort !== undefined ? await listenForGrpc(rpc, config.grpc, grpcPort, avoid) : undefined;
-  const grpcs =
-    config.grpcOverTls && (await listenOnFree("grpcs", config.grpcOverTls, avoid, (host, port) => rpc.listenForTls({ host, port }, tls)));
-  if (config.socketPath !== undefined) {
-    await prepareSocketPath(config.socketPath);
-    await rpc.listenOnSocket(config.socketPath);
-  }
-
-  const gateway = deps.closing.use("http", await createHttp(config, pipeline, deps), (server) => server.destroy());
-  const http = await listenOnFree(
-    "http",
-    wantedAddress(config.http, persistedPorts?.http, avoid),
-    new Set([...avoid, ...(grpc ? [grpc.port] : [])]),
-    (host, port) => gateway.listen({ host, port }),
-  );
-  const https =
-    config.https && (await listenOnFree("https", config.https, avoid, (host, port) => gateway.listenForTls({ host, port }, tls)));
-
-  if (config.prometheus) deps.closing.use("prometheus", await openMetricsListener(config.prometheus, deps.metrics), disposeAsync);
-  return { rpc, gateway, advertisement: new Advertisement(config, { grpc, grpcs, http, https }, deps.ownHost) };
+/** What both listeners are built from. */
+interface ListenersDeps {
+  readonly parts: NodeParts;
+  readonly mode: NodeMode;
+  readonly services: NodeServices;
+  readonly pipeline: Pipeline;
+  readonly spread: ReadSpread;
 }
 
-function createGrpc(
-  config: Config,
-  pipeline: Pipeline,
-  { services, spread, limits, httpAccess, status, clock, random, logger, metrics, tracer, tls }: ListenersDeps,
-): Promise<RpcServer> {
+/** The gRPC and the HTTP server of a node. */
+export class Listeners implements ListenerFacts {
+  readonly rpc: RpcServer;
+  readonly gateway: Gateway;
+  readonly #config: Config;
+  readonly #parts: NodeParts;
+  #advertisement: Advertisement | undefined;
+
+  private constructor(config: Config, parts: NodeParts, rpc: RpcServer, gateway: Gateway) {
+    this.#config = config;
+    this.#parts = parts;
+    this.rpc = rpc;
+    this.gateway = gateway;
+  }
+
+  /** Creates the servers, which do not listen yet. The node closes them. */
+  static async create(config: Config, parts: NodeParts, mode: NodeMode, services: NodeServices): Promise<Listeners> {
+    const { clock, random, audit, closing } = parts;
+    const pipeline = createPipeline(config, { clock, audit, repositories: services.repositories, limits: services.limits });
+    const deps = { parts, mode, services, pipeline, spread: new ReadSpread({ clock, random }) };
+    const rpc = closing.use("grpc", await createGrpc(config, deps), (server) => server.destroy());
+    const gateway = closing.use("http", await createHttp(config, deps), (server) => server.destroy());
+    return new Listeners(config, parts, rpc, gateway);
+  }
+
+  get httpUrl(): string {
+    return this.#advertisement?.current.httpUrl ?? "";
+  }
+
+  get runningCalls(): number {
+    return this.rpc.runningCalls + this.gateway.runningRequests;
+  }
+
+  /** Binds all ports, and returns the addresses for clients and peers. Errors: `failed_precondition` if a port is taken. */
+  async listen(grpcPort: number | undefined): Promise<Advertisement> {
+    const [config, { rpc, gateway }] = [this.#config, this];
+    const { tls, persistedPorts, avoidPorts: avoid, dataDir, metrics, closing } = this.#parts;
+    const grpc = config.grpc && grpcPort !== undefined ? await listenForGrpc(rpc, config.grpc, grpcPort, avoid) : undefined;
+    const grpcs =
+      config.grpcOverTls && (await listenOnFree("grpcs", config.grpcOverTls, avoid, (host, port) => rpc.listenForTls({ host, port }, tls)));
+    if (config.socketPath !== undefined) {
+      await prepareSocketPath(config.socketPath);
+      await rpc.listenOnSocket(config.socketPath);
+    }
+
+    const http = await listenOnFree(
+      "http",
+      wantedAddress(config.http, persistedPorts?.http, avoid),
+      new Set([...avoid, ...(grpc ? [grpc.port] : [])]),
+      (host, port) => gateway.listen({ host, port }),
+    );
+    const https =
+      config.https && (await listenOnFree("https", config.https, avoid, (host, port) => gateway.listenForTls({ host, port }, tls)));
+
+    if (config.prometheus) closing.use("prometheus", await openMetricsListener(config.prometheus, metrics), disposeAsync);
+    this.#advertisement = new Advertisement(config, { grpc, grpcs, http, https }, new OwnHost(readPersistedHost(dataDir)));
+    return this.#advertisement;
+  }
+}
+
+function createGrpc(config: Config, { parts, services, pipeline, spread }: ListenersDeps): Promise<RpcServer> {
+  const { clock, random, logger, metrics, tracer, tls, status } = parts;
+  const { limits, httpAccess } = services;
   const { token, transitioning } = config.auth;
   const served = createServices(services);
   warnOfUnusedLimits(config.limits, served, logger);
@@ -123,7 +128,7 @@ function createGrpc(
     {
       limits,
       pipeline,
-      admitSshUser: (...request) => httpAccess.value.admitSshUser(...request),
+      admitSshUser: (...request) => httpAccess.admitSshUser(...request),
       clock,
       random,
       logger,
@@ -143,11 +148,14 @@ function createGrpc(
   );
 }
 
-async function createHttp(config: Config, pipeline: Pipeline, deps: ListenersDeps): Promise<Gateway> {
-  const { services, lfsService, publicObjects, status, database, clock, logger, metrics } = deps;
-  const { storageNames, node, tokens } = services;
-  const access = await openHttpAccess(config, { ...deps, tokens });
-  deps.httpAccess.set(access);
+function createHttp(config: Config, { parts, mode, services, pipeline, spread }: ListenersDeps): Promise<Gateway> {
+  const { clock, logger, metrics, tracer, tls, status } = parts;
+  const { storageNames, node, httpAccess: access, lfs } = services;
+  const publicObjects = () => {
+    const found = mode.presence?.publicObjects;
+    if (!found) throw new CodedError("not_found", "this node gives no objects to clients");
+    return found;
+  };
   return createGateway(
     {
       nodeName: node.name,
@@ -163,21 +171,24 @@ async function createHttp(config: Config, pipeline: Pipeline, deps: ListenersDep
       clock,
       logger,
       metrics,
-      tracer: deps.tracer,
-      lfs: lfsService,
+      tracer,
+      lfs,
       memory: services.memory,
-      tls: deps.tls.forCalls,
+      tls: tls.forCalls,
       smartHttp: services.smartHttp,
-      openObject: (path, query, signal) => publicObjects.value.open(path, query, signal),
+      openObject: (path, query, signal) => publicObjects().open(path, query, signal),
       consistency: (name, given, signal) => tokenAfterChange(services, name, given, signal),
       view: () => services.routingView("http"),
       placementOf: (path) => services.placementOf(path),
-      spread: deps.spread,
-      sites: createWebSites(config, deps),
+      spread,
+      sites: createWebSites(config, parts, services),
       extraRoutes: (app) => {
-        if (!services.standalone) addRoleRoutes(app, node.name, database, config.database.roleEndpoints);
+        if (!services.standalone) addRoleRoutes(app, node.name, () => mode.presence?.database, config.database.roleEndpoints);
       },
-      ready: () => ({ ready: status.notReadyReason === "", reason: status.notReadyReason }),
+      ready: () => {
+        const reason = notReadyReason(status, mode);
+        return { ready: reason === "", reason };
+      },
     },
   );
 }
@@ -192,10 +203,10 @@ function listenForGrpc(rpc: RpcServer, { host, port, explicit }: ListenAddress, 
 function addRoleRoutes(
   app: Parameters<NonNullable<GatewayDeps["extraRoutes"]>>[0],
   nodeName: string,
-  database: LateInit<LoadBalancer>,
+  database: () => LoadBalancer | undefined,
   options: RoleEndpointOptions,
 ): void {
-  const handle = roleEndpoints(() => database.ifSet, options);
+  const handle = roleEndpoints(database, options);
   for (const path of rolePaths) {
     app.all(path, (request, reply) => {
       reply.hijack();

@@ -1,4 +1,5 @@
 import { abortable, type Clock, CodedError, type Random, sharedAbortController } from "../../base/index.ts";
+import type { NodeStatus } from "../../cluster/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { GitalyServer } from "../gitaly-server.ts";
 import { writeReadyFile } from "../ready-file.ts";
@@ -16,6 +17,8 @@ export interface ProcessGroupDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  /** Of the first node. */
+  readonly status: Pick<NodeStatus, "childrenDrained">;
   /** Starts the process with this number. */
   readonly start: (number: number) => NodeProcess;
 }
@@ -31,7 +34,6 @@ export class ProcessGroup implements GitalyServer {
   #others: readonly SupervisedProcess[] = [];
   #failure: { readonly error: unknown } | undefined;
   #draining: Promise<unknown> | undefined;
-  #othersDrained = false;
   #destroying: Promise<unknown> | undefined;
 
   constructor(first: GitalyServer, options: ProcessGroupOptions, deps: ProcessGroupDeps) {
@@ -68,14 +70,9 @@ export class ProcessGroup implements GitalyServer {
     await this.#draining;
   }
 
-  /** Whether the child processes have finished their calls and exited. */
-  get othersDrained(): boolean {
-    return this.#othersDrained;
-  }
-
   async #drainOthers(): Promise<void> {
     await Promise.all(this.#others.map((process) => process.drain()));
-    this.#othersDrained = true;
+    this.#deps.status.childrenDrained = true;
   }
 
   async destroy(): Promise<void> {
@@ -90,13 +87,14 @@ export class ProcessGroup implements GitalyServer {
 
   async #start(): Promise<void> {
     const { processes, readyFile, drainTimeoutMs } = this.#options;
+    const { clock, random, logger, start } = this.#deps;
     const { signal } = this.#stop;
     // The others query it for the cluster's stores, which it does not know earlier.
     await this.#first.whenReady(signal);
     signal.throwIfAborted();
     this.#others = Array.from({ length: processes - 1 }, (_, i) => {
       const number = i + 2;
-      return new SupervisedProcess({ number, drainTimeoutMs }, { ...this.#deps, start: () => this.#deps.start(number) });
+      return new SupervisedProcess({ number, drainTimeoutMs }, { clock, random, logger, start: () => start(number) });
     });
     await abortable(Promise.all(this.#others.map(({ ready }) => ready)), signal);
     if (readyFile !== undefined) writeReadyFile(readyFile, this.#first.info);

@@ -1,11 +1,13 @@
 import { backoffMs, type Clock, CodedError, type Random, sharedAbortController, withJitter } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
+import { TaskTracker } from "../../tasks/index.ts";
 import type { ObjectStore } from "../object-store.ts";
 import type { Generation } from "../records/generation.ts";
 import { encodeRepositoryPath } from "../records/keys.ts";
 import { type ChangeScope, markCoversMs, writeChangeMark } from "./change-marks.ts";
 
-export interface ChangeTrackerDeps {
+export interface ChangeTrackerDeps extends MonitorDeps {
   readonly store: ObjectStore;
   readonly clock: Clock;
   readonly random: Random;
@@ -29,9 +31,11 @@ export class ChangeTracker implements AsyncDisposable {
   /** The scopes whose mark has failed. Its retry also covers the writes until then. */
   readonly #retrying = new Set<string>();
   readonly #closing = sharedAbortController();
+  readonly #marks: TaskTracker;
 
   constructor(deps: ChangeTrackerDeps) {
     this.#deps = deps;
+    this.#marks = new TaskTracker("change_mark", deps);
   }
 
   /** The pools with a mark that the store has not confirmed. If the process dies now, only a full pass may find their changes. */
@@ -47,7 +51,7 @@ export class ChangeTracker implements AsyncDisposable {
     this.#remember(name);
     this.#remember(poolId);
     const sending: Promise<void> = this.#send(scope, name).then(() => void this.#sending.delete(sending));
-    this.#sending.set(sending, poolId);
+    this.#sending.set(this.#marks.track(sending), poolId);
   }
 
   /** Like `note`, for a write to this generation's repository. */
@@ -58,7 +62,7 @@ export class ChangeTracker implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     const abort = () => this.#closing.abort(new CodedError("node_unavailable", "the node is shutting down"));
     using _timeout = this.#deps.clock.timer(closeTimeoutMs, abort);
-    await Promise.all(this.#sending.keys());
+    await this.#marks.settled();
     abort();
   }
 
@@ -102,7 +106,7 @@ export class ChangeTracker implements AsyncDisposable {
     const { signal } = this.#closing;
     for (let attempt = 1; !signal.aborted; attempt++) {
       try {
-        await clock.sleep(withJitter(backoffMs(attempt, firstRetryMs, maxRetryMs), "centered", random), signal);
+        await this.#marks.pause(clock.sleep(withJitter(backoffMs(attempt, firstRetryMs, maxRetryMs), "centered", random), signal));
         return await writeChangeMark(scope, this.#deps, signal);
       } catch (error) {
         logger.debug("a retry of a change mark failed", { poolId: scope.poolId, attempt, error });

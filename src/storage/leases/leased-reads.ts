@@ -1,5 +1,7 @@
-import { abortable, CodedError, startDeadline, TaskTracker } from "../../base/index.ts";
+import { abortable, CodedError, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
+import { TaskTracker } from "../../tasks/index.ts";
 import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
 import { contentDigest, type Generation, type Lease } from "../records/generation.ts";
 import { fillSlot } from "../records/slot.ts";
@@ -17,7 +19,7 @@ export interface LeasedGeneration {
   verify(signal: AbortSignal): Promise<void>;
 }
 
-export interface LeasedReadsDeps extends ChangeDeps {
+export interface LeasedReadsDeps extends ChangeDeps, MonitorDeps {
   readonly logger: Logger;
   /** Whether this node may write a record that names holders. */
   readonly mayWrite: () => boolean;
@@ -36,11 +38,12 @@ export class LeasedReads {
   readonly #policy: LeaseRecordPolicy;
   /** The repositories with a background task. */
   readonly #busy = new Set<string>();
-  readonly #tasks = new TaskTracker();
+  readonly #tasks: TaskTracker;
 
   constructor(options: ChangeOptions, deps: LeasedReadsDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#tasks = new TaskTracker("lease_record", deps);
     this.#policy = new LeaseRecordPolicy(deps.clock);
   }
 
@@ -129,7 +132,7 @@ export class LeasedReads {
       this.#busy.delete(path);
     };
     this.#busy.add(path);
-    void this.#tasks.track(run());
+    this.#tasks.spawn(run());
   }
 }
 

@@ -1,11 +1,13 @@
 import { backgroundClock, backoffMs, randomHex, startDeadline, withJitter } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
+import { TaskTracker } from "../../tasks/index.ts";
 import type { Lease } from "../records/generation.ts";
 import { idByteCount } from "../records/keys.ts";
 import { elapsedSince, type Instant, instantOf } from "./instant.ts";
 import { hasMark, type LeaseMarksDeps, writeMark } from "./lease-marks.ts";
 
-export interface OwnLeaseDeps extends LeaseMarksDeps {
+export interface OwnLeaseDeps extends LeaseMarksDeps, MonitorDeps {
   readonly logger: Logger;
   /** Called when another node has revoked the lease, which now has a new id. */
   readonly onRevoked: () => void;
@@ -31,9 +33,11 @@ export class OwnLease {
   #released: Promise<void> | undefined;
   #revocations = { count: 0, lastMs: 0 };
   #usableFromMs = Number.NEGATIVE_INFINITY;
+  readonly #renewals: TaskTracker;
 
   constructor(termMs: number, deps: OwnLeaseDeps) {
     this.#deps = deps;
+    this.#renewals = new TaskTracker("lease_renewal", deps);
     this.#lease = { id: randomHex(deps.random, idByteCount), termMs };
   }
 
@@ -52,13 +56,13 @@ export class OwnLease {
     if (!this.isUsable) return false;
     const { clock } = this.#deps;
     this.#usedAtMs = clock.monotonic();
-    if (!this.#isRenewing) void this.#renewWhileUsed();
+    if (!this.#isRenewing) this.#renewals.spawn(this.#renewWhileUsed());
     return this.#renewedAt !== undefined && elapsedSince(this.#renewedAt, clock) < this.#lease.termMs;
   }
 
   /** Stops using the lease for good, and marks it as ended, so that no writer waits for it. Never rejects. */
   release(): Promise<void> {
-    this.#released ??= this.#mark(this.#lease, ["revoked", "ended"]);
+    this.#released ??= this.#renewals.track(this.#mark(this.#lease, ["revoked", "ended"]));
     return this.#released;
   }
 
@@ -67,10 +71,8 @@ export class OwnLease {
     this.#isRenewing = true;
     while (this.isUsable && clock.monotonic() - this.#usedAtMs < idleAfterMs) {
       // Renewals overlap, so that one slow response does not let the lease lapse.
-      void this.#renew(this.#lease);
-      await backgroundClock(clock)
-        .sleep(this.#lease.termMs / 3, closing)
-        .catch(() => {});
+      this.#renewals.spawn(this.#renew(this.#lease));
+      await this.#renewals.pause(backgroundClock(clock).sleep(this.#lease.termMs / 3, closing)).catch(() => {});
     }
     this.#isRenewing = false;
   }

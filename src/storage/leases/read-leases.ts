@@ -1,5 +1,6 @@
 import { CodedError, deferred, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
 import type { Generation, Lease } from "../records/generation.ts";
 import { type GenerationDraft, generationLimits, leaseFormat } from "../records/generation-codec.ts";
 import type { SlotLeases } from "../records/slot.ts";
@@ -36,7 +37,7 @@ export interface LeasePeers {
   leases(): readonly Lease[];
 }
 
-export interface ReadLeasesDeps extends LeaseMarksDeps {
+export interface ReadLeasesDeps extends LeaseMarksDeps, MonitorDeps {
   readonly logger: Logger;
   readonly metrics: Metrics;
   /** Default: none is known, so every holder is revoked. */

@@ -1,11 +1,13 @@
 import { LRUCache } from "lru-cache";
 import { CodedError, SingleFlight, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
+import { TaskTracker } from "../../tasks/index.ts";
 import type { Lease } from "../records/generation.ts";
 import { withDriftMargin } from "./instant.ts";
 import { hasMark, type LeaseMarksDeps, writeMark } from "./lease-marks.ts";
 
-export interface RevocationsDeps extends LeaseMarksDeps {
+export interface RevocationsDeps extends LeaseMarksDeps, MonitorDeps {
   readonly logger: Logger;
   /** Called for each lease that this node revokes. */
   readonly onRevoking: () => void;
@@ -20,9 +22,11 @@ export class Revocations {
   readonly #ended = new LRUCache<string, true>({ maxSize: 10_000, sizeCalculation: () => 1 });
   /** A revocation outlives its callers, so that a client with a short deadline succeeds on a retry. */
   readonly #running = new SingleFlight<void>({ maxDetached: 10_000 });
+  readonly #tasks: TaskTracker;
 
   constructor(deps: RevocationsDeps) {
     this.#deps = deps;
+    this.#tasks = new TaskTracker("lease_revocation", deps);
   }
 
   /** Whether this node knows that the lease has ended. */
@@ -32,7 +36,7 @@ export class Revocations {
 
   /** Resolves when the holder serves no repository under this lease, and never will. Errors: `store_unavailable`, the signal's reason. */
   async end(lease: Lease, signal: AbortSignal): Promise<void> {
-    if (!this.hasEnded(lease)) await this.#running.run(lease.id, signal, () => this.#end(lease));
+    if (!this.hasEnded(lease)) await this.#running.run(lease.id, signal, () => this.#tasks.track(this.#end(lease)));
   }
 
   async #end({ id, termMs }: Lease): Promise<void> {
@@ -42,9 +46,9 @@ export class Revocations {
       logger.info("revoked the read lease of another node; writes to its repositories wait until the term is over", { lease: id, termMs });
       onRevoking();
       // No renewal that is sent from now on succeeds.
-      await clock.sleep(withDriftMargin(termMs), closing);
+      await this.#tasks.pause(clock.sleep(withDriftMargin(termMs), closing));
       // The mark only spares other writers the wait.
-      this.#bounded((signal) => writeMark(this.#deps, id, "ended", signal)).catch(() => {});
+      this.#tasks.spawn(this.#bounded((signal) => writeMark(this.#deps, id, "ended", signal)));
     }
     this.#ended.set(id, true);
   }

@@ -3,7 +3,6 @@ import { beforeAll, beforeEach, expect, test } from "vitest";
 import {
   compareUtf8,
   defaultPlacement,
-  LateInit,
   neverAborted,
   type Placement,
   systemClock,
@@ -11,10 +10,11 @@ import {
   toByteString,
 } from "../../../src/base/index.ts";
 import { type CatalogEntry, type CatalogOptions, type CatalogToken, createCatalog } from "../../../src/catalog/index.ts";
-import { createLoadBalancer, type LoadBalancer } from "../../../src/db/index.ts";
+import { createLoadBalancer } from "../../../src/db/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { until } from "../../support/base/until.ts";
+import { openDatabase } from "../../support/catalog/catalog-scene.ts";
 import { type PostgresCluster, startPostgresCluster } from "../../support/db/postgres-cluster.ts";
 import { startTcpFront } from "../../support/network/tcp-front.ts";
 
@@ -41,9 +41,7 @@ async function open(
   servers?: Pick<Parameters<typeof createLoadBalancer>[0], "primary" | "sticking">,
 ) {
   const database = await createLoadBalancer(servers ?? { primary: cluster.primary.url, replicas: cluster.replicas.map((one) => one.url) });
-  const late = new LateInit<LoadBalancer>();
-  late.set(database);
-  const deps = { database: late, clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics };
+  const deps = { database: openDatabase(database), clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics };
   const catalog = await createCatalog({ maxRetryDelayMs: 200, healthIntervalMs: 100, ...options }, deps);
   return {
     catalog,

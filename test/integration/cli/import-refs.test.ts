@@ -14,7 +14,7 @@ async function openScene() {
   const dir = await tempDir();
   const node = await startServicesNode(dir.path);
   const work = await TempRepo.create();
-  const repositories = node.deps.repositories.value;
+  const repositories = node.deps.repositories();
   const name = { storageName: "default", relativePath: "app.git" };
   await repositories.create(name, { objectFormat: "sha1", head: "refs/heads/main", headChosen: true }, neverAborted);
   const old = await work.commit("file", "1");

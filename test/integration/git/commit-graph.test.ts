@@ -12,7 +12,7 @@ function counted(trace: string, name: string): number {
 
 /** Has the node count the commits that change a path. `filtered` is the number of commits for which git consulted a Bloom filter. */
 async function history(scene: PackingScene, relativePath: string, path: string): Promise<{ commits: number; filtered: number }> {
-  await using version = await scene.node.deps.repositories.value.open({ storageName: "default", relativePath }, neverAborted);
+  await using version = await scene.node.deps.repositories().open({ storageName: "default", relativePath }, neverAborted);
   const revisions = [version.refs.get(main)?.oid as string];
   let output = "";
   const trace = await scene.trace(async () => {
@@ -104,7 +104,7 @@ test("an inherited commit-graph with foreign commits is not passed on and is rew
   const source = await scene.newest();
   await storage.fork({ path: "old.git", source: { ...source, packs: source.packs.slice(-1) } }, neverAborted);
   const named = (relativePath: string) => ({ storageName: "default", relativePath });
-  await deps.repositories.value.fork(named("old.git"), named("next.git"), {}, neverAborted);
+  await deps.repositories().fork(named("old.git"), named("next.git"), {}, neverAborted);
   await scene.inspect("next.git", ["commit-graph", "verify"]);
 
   for (const path of ["old.git", "sound.git"]) {

@@ -28,14 +28,14 @@ async function packed(content: Buffer, copies: number): Promise<{ readonly wante
   await using dir = await tempDir();
   await using node = await startServicesNode(dir.path, "n1");
   await node.storage.create("a.git", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
-  await using write = await node.deps.repositories.value.write(name, neverAborted);
+  await using write = await node.deps.repositories().write(name, neverAborted);
   await using draft = await Draft.begin(write.base);
   const blob = await draft.add({ type: "blob", content });
   await draft.add({ type: "blob", content: Buffer.from("not reached") });
   const tree = await draft.add(treeOf(Object.fromEntries(Array.from({ length: copies }, (_, i) => [`100644 ${1_000_000 + i}`, blob]))));
   const commit = await draft.add(commitOf(tree));
   await write.keep(draft.pack(commit, [], neverAborted), neverAborted);
-  await using version = await node.deps.repositories.value.open(name, neverAborted);
+  await using version = await node.deps.repositories().open(name, neverAborted);
   const found: string[] = [];
   for await (const chunk of version.output({ command: "cat-file", flags: ["--batch-check", "--batch-all-objects"] }, neverAborted)) {
     found.push(...Buffer.from(chunk).toString().split("\n"));
@@ -62,15 +62,15 @@ test("a large commit may bring back an old tree with a fault that pushes may hav
   const first = commitOf(idOf(padded));
   const second = commitOf(idOf(empty), idOf(first));
   const oldOid = idOf(second);
-  await using before = await node.deps.repositories.value.write(name, neverAborted);
+  await using before = await node.deps.repositories().write(name, neverAborted);
   await pushRef(before, { ref, oldOid: "0".repeat(40), newOid: oldOid }, [empty, padded, first, second], neverAborted);
 
-  await using write = await node.deps.repositories.value.write(name, neverAborted);
+  await using write = await node.deps.repositories().write(name, neverAborted);
   await using draft = await Draft.begin(write.base);
   const large = await draft.add({ type: "blob", content: randomBytes(9 * 1024 ** 2) });
   const newOid = await draft.add(commitOf(await draft.add(treeOf({ "100644 large": large, "40000 old": idOf(padded) })), oldOid));
   await pushRef(write, { ref, oldOid, newOid }, [], neverAborted, await draft.toPush(newOid, [oldOid], neverAborted));
-  await using version = await node.deps.repositories.value.open(name, neverAborted);
+  await using version = await node.deps.repositories().open(name, neverAborted);
   expect(version.refs.get(ref)?.oid).toBe(newOid);
 });
 
@@ -80,7 +80,7 @@ test("a server-side commit over the size limit fails with that limit, and one th
   await node.storage.create("a.git", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
   const tree = treeOf({});
   const push = async (content: Uint8Array) => {
-    await using write = await node.deps.repositories.value.write(name, neverAborted);
+    await using write = await node.deps.repositories().write(name, neverAborted);
     const commit = { type: "commit", content } as const;
     await pushRef(write, { ref: "refs/heads/main", oldOid: "0".repeat(40), newOid: idOf(commit) }, [tree, commit], neverAborted);
   };
@@ -93,7 +93,7 @@ test("a server-side commit that gets no git permit fails with a retry time", asy
   await using dir = await tempDir();
   await using node = await startServicesNode(dir.path, "n1", { git: { maxChildren: 1, maxWaiting: 0 } });
   await node.storage.create("a.git", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
-  await using write = await node.deps.repositories.value.write(name, neverAborted);
+  await using write = await node.deps.repositories().write(name, neverAborted);
   const input = new PassThrough();
   input.write("HEAD\n");
   const tree = treeOf({});

@@ -3,7 +3,7 @@ import { connect } from "node:net";
 import { connect as connectTls } from "node:tls";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { systemClock } from "../../../src/base/index.ts";
+import { systemClock, systemRandom } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import type { CallContext } from "../../../src/grpc/server/index.ts";
 import { NodeTls, type YamuxStream } from "../../../src/network/index.ts";
@@ -75,7 +75,7 @@ test("the same works over TLS", async () => {
   const { services } = echoServices();
   await using dir = await tempDir();
   const files = await TlsFiles.create(dir.path);
-  using tls = await NodeTls.open(files.options, { clock: systemClock, logger: silentLogger, metrics: noMetrics });
+  const tls = await NodeTls.open(files.options, { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics });
   await using cluster = await startRpcNodes(1, services);
   const { port = 0 } = (await cluster.nodes[0]?.server.listenForTls({ host: "127.0.0.1", port: 0 }, tls)) ?? {};
   const options = { host: "127.0.0.1", ca: files.authority.certificate, ALPNProtocols: ["h2"], checkServerIdentity: () => undefined };

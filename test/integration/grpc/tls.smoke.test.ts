@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { connect } from "node:tls";
 import { Client, credentials } from "@grpc/grpc-js";
 import { beforeEach, expect, test } from "vitest";
-import { type Clock, systemClock } from "../../../src/base/index.ts";
+import { systemClock, systemRandom } from "../../../src/base/index.ts";
 import { type ClientTls, GitalyClient } from "../../../src/client/index.ts";
 import { type ListenerAddress, NodeTls, type TlsOptions } from "../../../src/network/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../../../src/observability/index.ts";
@@ -17,13 +17,6 @@ import { createCertificate } from "../../support/network/certificates.ts";
 import { TlsFiles } from "../../support/network/tls-files.ts";
 
 const repository = { storageName: "default", relativePath: "group/project.git" };
-/** A second of the node's lasts 20 ms. */
-const quickClock: Clock = {
-  now: () => systemClock.now(),
-  monotonic: () => systemClock.monotonic(),
-  sleep: (ms, signal) => systemClock.sleep(ms / 50, signal),
-  timer: (ms, fire) => systemClock.timer(ms, fire),
-};
 
 let files: TlsFiles;
 let trust: ClientTls;
@@ -38,15 +31,20 @@ beforeEach(async () => {
 });
 
 /** A node that listens over TLS, with the files as they are now. */
-async function startNode(options: Partial<TlsOptions> = {}): Promise<ListenerAddress & { readonly nodes: RpcNodes } & AsyncDisposable> {
-  const tls = await NodeTls.open({ ...files.options, ...options }, { clock: quickClock, logger, metrics: noMetrics });
+async function startNode(
+  options: Partial<TlsOptions> = {},
+): Promise<ListenerAddress & { readonly nodes: RpcNodes; reload(): Promise<void> } & AsyncDisposable> {
+  const tls = await NodeTls.open(
+    { ...files.options, ...options },
+    { clock: systemClock, random: systemRandom, logger, metrics: noMetrics },
+  );
   const nodes = await startRpcNodes(1, toyServices);
   const address = await (nodes.nodes[0] as (typeof nodes.nodes)[0]).server.listenForTls({ host: "127.0.0.1", port: 0 }, tls);
   return {
     ...address,
     nodes,
+    reload: async () => await tls.task?.runOnce(),
     [Symbol.asyncDispose]: async () => {
-      tls[Symbol.dispose]();
       await nodes[Symbol.asyncDispose]();
     },
   };
@@ -143,13 +141,16 @@ test("a new certificate counts without a failed call, and a damaged one leaves t
   const load = Promise.all(callers);
   for (const name of ["a.example", "b.example", "c.example"]) {
     await files.replace(files.issue({ hosts: [name, "127.0.0.1"] }));
-    await expect.poll(() => shown(node)).toContain(name);
+    await node.reload();
+    expect(await shown(node)).toContain(name);
   }
   const before = calls;
   await files.write("node.crt", files.issue({ hosts: ["127.0.0.1"] }).certificate);
-  await expect.poll(() => log.join()).toContain("key values mismatch");
+  await expect(node.reload()).rejects.toMatchObject({ code: "bad_config" });
+  expect(log.join()).toContain("key values mismatch");
   await files.write("node.crt", "-----BEGIN CERTIFICATE-----\nMIIB");
-  await expect.poll(() => log.length).toBeGreaterThan(1);
+  await expect(node.reload()).rejects.toMatchObject({ code: "bad_config" });
+  expect(log.length).toBeGreaterThan(1);
   expect(await shown(node)).toContain("c.example");
   await expect.poll(() => calls).toBeGreaterThan(before);
   isOver = true;

@@ -207,7 +207,7 @@ test("a draining node serves callbacks until its pushes have ended", async () =>
   const pushing = push(callerOf(leaving), repository);
   const { quarantined } = await check.asked;
   const draining = leaving.server.drain();
-  await until("the drain waits for calls to finish", () => (leaving.server as RunningNode).drainProgress.step === "finish_calls");
+  await until("the drain waits for calls to finish", () => (leaving.server as RunningNode).status.drainStep === "finish_calls");
   expect(await idOf(at(1), quarantined, tip)).toBe(tip);
   check.release();
   expect(await pushing).toContain("ok refs/heads/main");

@@ -46,7 +46,7 @@ test("mirror, checkout, clone and pull give what they give under stock git, whic
   await using work = await TempRepo.create();
   await work.git("init", "-q", "--bare", "-b", "main", at("app.git"));
   await standalone.repositories.create(named("app.git"), plain, neverAborted);
-  await cluster[0].deps.repositories.value.create(named("app.git"), plain, neverAborted);
+  await cluster[0].deps.repositories().create(named("app.git"), plain, neverAborted);
   const servers = [
     { out: at("out-stock"), hooks: at("app.git", "hooks"), urls: [dir.path] },
     { out: at("out-standalone"), hooks: join(standalone.root, "app.git", "custom_hooks"), urls: [standalone.url] },
@@ -96,7 +96,7 @@ test("a pull in a clone fails visibly unless the script unsets GIT_DIR, and chan
   await work.git("clone", "-q", ".", at("clone"));
   await work.commit("a", "two\n");
   await standalone.repositories.create(named("pull.git"), plain, neverAborted);
-  await cluster[0].deps.repositories.value.create(named("pull.git"), plain, neverAborted);
+  await cluster[0].deps.repositories().create(named("pull.git"), plain, neverAborted);
   for (const [{ url }, hooks] of [
     [standalone, join(standalone.root, "pull.git", "custom_hooks")],
     [cluster[0], clusterHooksOf("pull.git")],
@@ -121,7 +121,7 @@ test("a standalone node logs once that a hook in git's own directory does not ru
 
 test("in a cluster, a script's ref update fails instead of getting lost, and a push to the URL works", async () => {
   const [{ url, deps }] = cluster;
-  await deps.repositories.value.create(named("tags.git"), plain, neverAborted);
+  await deps.repositories().create(named("tags.git"), plain, neverAborted);
   const script = `grep -q heads || exit 0; git tag lost main; git push -q ${url}/tags.git main:refs/tags/kept`;
   await writeHook(clusterHooksOf("tags.git"), "post-receive", script);
   await using work = await TempRepo.create();
@@ -133,7 +133,7 @@ test("in a cluster, a script's ref update fails instead of getting lost, and a p
 
 test("in a cluster, a recreated repository has nothing of its predecessor, and a removed copy is made again", async () => {
   const [{ url, deps, cacheDir }] = cluster;
-  const repositories = deps.repositories.value;
+  const repositories = deps.repositories();
   await mkdir(at("again"));
   await writeHook(clusterHooksOf("again.git"), "post-receive", `echo "[$(git ls-files)]"; git --work-tree=${at("again")} checkout -q -f`);
   await using work = await TempRepo.create();

@@ -5,7 +5,7 @@ import { ask } from "../../support/http/http-ask.ts";
 import { startGateway } from "../../support/http/start-gateway.ts";
 import { EchoSmartHttp } from "../../support/repository/echo-smart-http.ts";
 
-const largeFiles = { value: { batch: async () => ({ objects: [] }) } as unknown as LfsService };
+const largeFiles = () => ({ batch: async () => ({ objects: [] }) }) as unknown as LfsService;
 const batch = (port: number, body: unknown) => ask(port, "/a.git/info/lfs/objects/batch", { body: JSON.stringify(body) });
 
 test("an LFS request with too many JSON values is refused before it is parsed", async () => {

@@ -3,7 +3,7 @@ import { type IncomingMessage, request } from "node:http";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, test, vi } from "vitest";
-import { CodedError, LateInit, systemClock } from "../../../src/base/index.ts";
+import { CodedError, systemClock, systemRandom } from "../../../src/base/index.ts";
 import type { GatewayDeps } from "../../../src/http/server/index.ts";
 import type { LfsService, NodeLinks } from "../../../src/lfs/index.ts";
 import { type ClientTls, NodeTls } from "../../../src/network/index.ts";
@@ -85,7 +85,7 @@ test("nodes that share no secret serve what they are asked for", async () => {
 test("an owner gets requests over TLS, unless the node does not trust it any more", async () => {
   await using dir = await tempDir();
   const files = await TlsFiles.create(dir.path);
-  using tls = await NodeTls.open(files.options, { clock: systemClock, logger: silentLogger, metrics: noMetrics });
+  const tls = await NodeTls.open(files.options, { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics });
   await using far = await owner();
   const { port } = await far.listenForTls({ host: "127.0.0.1", port: 0 }, tls);
   let trusted: ClientTls = tls.forCalls();
@@ -244,14 +244,14 @@ test("a credential of a node counts for its request only, and nobody else can ma
 });
 
 test("a withdrawn node behind a proxy relays LFS requests with the client's URL and address, uploads included", async () => {
-  const lfs = new LateInit<LfsService>();
   const oid = "a".repeat(64);
-  lfs.set({
-    batch: async (_name: unknown, _body: unknown, links: NodeLinks) => ({ upload: links.upload({ oid, size: 5 }) }),
-    receivedBytes: async () => 2,
-    receive: async (_name: unknown, _pointer: unknown, offset: number, body: AsyncIterable<Uint8Array>) =>
-      offset + (await text(body)).length,
-  } as unknown as LfsService);
+  const lfs = () =>
+    ({
+      batch: async (_name: unknown, _body: unknown, links: NodeLinks) => ({ upload: links.upload({ oid, size: 5 }) }),
+      receivedBytes: async () => 2,
+      receive: async (_name: unknown, _pointer: unknown, offset: number, body: AsyncIterable<Uint8Array>) =>
+        offset + (await text(body)).length,
+    }) as unknown as LfsService;
   const access = await openAccess(["x"], keys);
   const admit = vi.spyOn(access, "admit");
   await using far = await startGateway(new EchoSmartHttp(), { nodeName: "owner" }, { access, lfs });

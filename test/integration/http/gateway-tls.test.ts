@@ -3,7 +3,7 @@ import type { IncomingMessage } from "node:http";
 import { Agent, get } from "node:https";
 import { connect } from "node:net";
 import { expect, test } from "vitest";
-import { neverAborted, systemClock } from "../../../src/base/index.ts";
+import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { NodeTls } from "../../../src/network/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
@@ -14,7 +14,7 @@ import { EchoSmartHttp } from "../../support/repository/echo-smart-http.ts";
 test("the same is served over TLS, and neither idle nor silent clients there delay a stop", async () => {
   await using dir = await tempDir();
   const files = await TlsFiles.create(dir.path);
-  using tls = await NodeTls.open(files.options, { clock: systemClock, logger: silentLogger, metrics: noMetrics });
+  const tls = await NodeTls.open(files.options, { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics });
   await using gateway = await startGateway(new EchoSmartHttp());
   const { port } = await gateway.listenForTls({ host: "127.0.0.1", port: 0 }, tls);
   const agent = new Agent({ keepAlive: true, ca: files.authority.certificate });

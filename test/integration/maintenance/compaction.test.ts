@@ -141,7 +141,7 @@ test("a fork shares the packs of its source but for what no ref reaches, and a c
   await push("main", "--amend");
   await repack("never");
   const names = (path: string) => ({ storageName: "default", relativePath: path });
-  const repositories = node.deps.repositories.value;
+  const repositories = node.deps.repositories();
   await repositories.fork(names("a.git"), names("fork.git"), {}, neverAborted);
   const [source, fork] = await Promise.all(["a.git", "fork.git"].map((path) => node.storage.newest(path, neverAborted)));
   expect(source?.packs).toHaveLength(2);
@@ -195,7 +195,7 @@ test("a repository whose last branch was deleted ends up without packs, and take
 async function beginToKeep(parent: string): Promise<() => Promise<string>> {
   const oid = (await git("-C", work, "commit-tree", "-p", parent, "-m", "squash", `${parent}^{tree}`)).trim();
   const name = await runGit(["-C", work, "pack-objects", "-q", join(dir.path, "kept")], { input: Buffer.from(`${oid}\n`) });
-  const write = await node.deps.repositories.value.write({ storageName: "default", relativePath: "a.git" }, neverAborted);
+  const write = await node.deps.repositories().write({ storageName: "default", relativePath: "a.git" }, neverAborted);
   await write.base.describeObject(parent, {}, neverAborted);
   return async () => {
     await using _write = write;

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { type Clock, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { systemClock, systemRandom } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { openFilesystemStore } from "../../../src/storage/index.ts";
 import { encodeRepositoryPath, slotKey } from "../../../src/storage/records/keys.ts";
@@ -11,9 +11,6 @@ import { advertisedRefs, fixtureDir, readManifest, repositoryUrl } from "../../s
 import { ServerFixture } from "../../support/server/server-fixture.ts";
 import { damage } from "../../support/storage/damage/key-kinds.ts";
 import { named, newestOf } from "../../support/storage/damage/scene.ts";
-
-/** Shortens the wait for the first sweep, which is 5 to 15 minutes. */
-const clock: Clock = { ...systemClock, sleep: (ms, signal) => systemClock.sleep(ms >= 300_000 && ms <= 900_000 ? 100 : ms, signal) };
 
 const withoutChecksums = releases.filter(({ recordFormat }) => recordFormat < 5);
 
@@ -28,9 +25,9 @@ test.each(withoutChecksums)("the idle repositories that $commit wrote get a chec
   expect(await formats()).not.toContain(5);
 
   const flags = { "object-storage": pathToFileURL(directory).href };
-  const { server } = await nodes.start("new", flags, { clock, env: { GITALY_STORAGE_COMPACTIONS: "0" } });
-  await server.whenReady(neverAborted);
-  await expect.poll(async () => new Set(await formats()), { interval: 500 }).toEqual(new Set([5]));
+  const { server, runTask } = await nodes.start("new", flags, { env: { GITALY_STORAGE_COMPACTIONS: "0" } });
+  await runTask("garbage_collection");
+  expect(new Set(await formats())).toEqual(new Set([5]));
 
   await using client = new GitalyClient({ addresses: server.info.grpc });
   for (const { path, refs } of kept) {

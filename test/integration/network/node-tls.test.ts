@@ -6,6 +6,7 @@ import { createMetrics, type Logger, silentLogger } from "../../../src/observabi
 import { describeTls } from "../../../src/server/describe-tls.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
+import { noJitter } from "../../support/base/sim-random.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { configInput } from "../../support/config/config-input.ts";
 import { TlsFiles } from "../../support/network/tls-files.ts";
@@ -25,14 +26,15 @@ test("the log asks for a new certificate once a day, and a metric has the time o
   const warnings: unknown[] = [];
   const logger: Logger = { ...silentLogger, warn: (_, fields) => void warnings.push(fields) };
   let elapsedMs = 0;
-  const sleep = (_ms: number, signal: AbortSignal) => systemClock.sleep(1, signal);
-  const clock: Clock = { now: () => Date.now(), monotonic: () => elapsedMs, sleep, timer: (ms, fire) => systemClock.timer(ms, fire) };
+  const clock: Clock = { ...systemClock, monotonic: () => elapsedMs };
   const metrics = createMetrics();
-  using _tls = await NodeTls.open(files.options, { clock, logger, metrics });
+  const tls = await NodeTls.open(files.options, { clock, random: noJitter, logger, metrics });
   expect(await metrics.expose()).toContain(`gitaly_tls_certificate_end_seconds ${Math.floor(to.getTime() / 1000)}`);
-  await expect.poll(() => warnings).toEqual([{ certificate: expect.stringMatching(/, in 9 days$/), path: files.options.certificatePath }]);
+  await tls.task?.runOnce();
+  expect(warnings).toEqual([{ certificate: expect.stringMatching(/, in 9 days$/), path: files.options.certificatePath }]);
   elapsedMs = 24 * 3_600_000;
-  await expect.poll(() => warnings).toHaveLength(2);
+  await tls.task?.runOnce();
+  expect(warnings).toHaveLength(2);
 });
 
 test.each<[string, (options: TlsOptions) => Promise<Partial<TlsOptions>>, RegExp]>([
@@ -44,7 +46,7 @@ test.each<[string, (options: TlsOptions) => Promise<Partial<TlsOptions>>, RegExp
   ],
   ["an empty list of authorities", async () => ({ caPath: await files.write("none", "") }), /^tls\.ca_path: the file cannot be used$/],
 ])("a node with %s does not start", async (_what, change, message) => {
-  const deps = { clock: new SimClock(), logger: silentLogger, metrics: createMetrics() };
+  const deps = { clock: new SimClock(), random: noJitter, logger: silentLogger, metrics: createMetrics() };
   const options = { ...files.options, ...(await change(files.options)) };
   expect(await failureOf(NodeTls.open(options, deps))).toMatchObject({ code: "bad_config", message: expect.stringMatching(message) });
 });

@@ -9,7 +9,7 @@ test("a rewrite changes nothing if a branch with the old history is pushed meanw
   await using dir = await tempDir();
   await using node = await startServicesNode(dir.path);
   await using work = await TempRepo.create();
-  const repositories = node.deps.repositories.value;
+  const repositories = node.deps.repositories();
   const name = { storageName: "default", relativePath: "app.git" };
   await repositories.create(name, { objectFormat: "sha1", head: "refs/heads/main", headChosen: true }, neverAborted);
   const oid = await work.commit("config", "secret");
@@ -33,7 +33,7 @@ test.each([
   await using dir = await tempDir();
   await using node = await startServicesNode(dir.path);
   await using work = await TempRepo.create();
-  const repositories = node.deps.repositories.value;
+  const repositories = node.deps.repositories();
   const name = { storageName: "default", relativePath: "app.git" };
   await repositories.create(name, { objectFormat: "sha1", head: "refs/heads/main", headChosen: true }, neverAborted);
   await work.commit("config", "secret");

@@ -13,7 +13,7 @@ import { named, plain } from "../../support/repository/repository-scenes.ts";
 import { startStandaloneNode } from "../../support/repository/standalone-node.ts";
 
 interface Started extends AsyncDisposable {
-  readonly repositories: { readonly value: Repositories };
+  readonly repositories: () => Repositories;
 }
 
 const modes: Record<string, (dir: string) => Promise<Started>> = {
@@ -23,7 +23,7 @@ const modes: Record<string, (dir: string) => Promise<Started>> = {
   },
   "on a plain disk": async (dir) => {
     const node = await startStandaloneNode(dir);
-    return { repositories: { value: node.repositories }, [Symbol.asyncDispose]: () => node[Symbol.asyncDispose]() };
+    return { repositories: () => node.repositories, [Symbol.asyncDispose]: () => node[Symbol.asyncDispose]() };
   },
 };
 
@@ -46,7 +46,7 @@ describe.each(Object.keys(modes))("git over a connection that stays open, %s", (
   /** A new repository with two commits that were pushed, and the work tree that they came from. */
   async function scene(objectFormat: "sha1" | "sha256" = "sha1") {
     const path = `r${count++}.git`;
-    await node.repositories.value.create(named(path), { ...plain, objectFormat }, neverAborted);
+    await node.repositories().create(named(path), { ...plain, objectFormat }, neverAborted);
     const work = await TempRepo.create({ objectFormat });
     await work.commit("a.txt", "one\n");
     const tip = await work.commit("a.txt", "two\n");
@@ -79,7 +79,7 @@ describe.each(Object.keys(modes))("git over a connection that stays open, %s", (
     await using clone = await TempRepo.create({ init: false });
     await clone.git("clone", "-q", s.url, ".");
     expect(await clone.git("rev-parse", "HEAD")).toBe(s.tip);
-    await node.repositories.value.create(named("empty.git"), plain, neverAborted);
+    await node.repositories().create(named("empty.git"), plain, neverAborted);
     await using elsewhere = await TempRepo.create({ init: false });
     for (const version of [0, 2]) {
       expect(await elsewhere.git("-c", `protocol.version=${version}`, "ls-remote", `${front.url}/empty.git`)).toBe("");

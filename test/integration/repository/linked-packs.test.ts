@@ -177,7 +177,7 @@ test("a large push on a commit that came without its files is refused", async ()
   const repository = { storageName: "default", relativePath: "a.git" };
   const pack = await packOf(work, lone);
   const keep = async () => {
-    await using write = await node.deps.repositories.value.write(repository, neverAborted);
+    await using write = await node.deps.repositories().write(repository, neverAborted);
     await write.keep(Readable.from([pack]), neverAborted);
   };
   await keep();
@@ -187,7 +187,7 @@ test("a large push on a commit that came without its files is refused", async ()
   const updates = [{ ref: "refs/heads/x", oldOid: zeroOid("sha1"), newOid: child }];
   const objects = Readable.from([await packOf(work, ...(await newIn(work, child)))]);
   const before = await walks();
-  await using write = await node.deps.repositories.value.write(repository, neverAborted);
+  await using write = await node.deps.repositories().write(repository, neverAborted);
   expect(await write.push({ updates, pack: objects }, neverAborted)).toMatchObject([{ status: "rejected", problem: "missing object" }]);
   expect(await walks()).toBeGreaterThan(before);
 });

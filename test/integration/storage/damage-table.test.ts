@@ -12,6 +12,7 @@ import { artifactsOf, attachmentKey, type Generation, type ObjectStore, protecti
 import * as storeKeys from "../../../src/storage/records/keys.ts";
 import { readOrCreateUrlSecret } from "../../../src/storage/records/recorded-id.ts";
 import { readAll } from "../../support/base/read-all.ts";
+import { noJitter } from "../../support/base/sim-random.ts";
 import { runFakeCli } from "../../support/cli/fake-cli.ts";
 import { sized, testSeed } from "../../support/project/soak.ts";
 import { type Damage, damage, damages, type KeyKind, keyKinds, kindOf } from "../../support/storage/damage/key-kinds.ts";
@@ -199,7 +200,7 @@ describe.each(damages)("other keys: %s", (how) => {
   test("a revocation holds on a node that has read it, and on a new node unless it was deleted", async () => {
     const store = new MemoryObjectStore();
     const deps = { store, clock: systemClock, logger: silentLogger, view: expect.unreachable, recordFormat: () => protectionFormat };
-    const start = () => new RevokedTokens({ acceptsTokens: true, maxRecordFormat: undefined }, deps);
+    const start = () => new RevokedTokens({ acceptsTokens: true, maxRecordFormat: undefined }, { ...deps, random: noJitter });
     const [warm, cold, digest] = [start(), start(), "a".repeat(64)];
     await warm.add(digest, Date.UTC(2100, 0), neverAborted);
     await damage(store, (await keysOf(store))[0] as string, how);

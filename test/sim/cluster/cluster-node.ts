@@ -108,14 +108,17 @@ export class ClusterNode {
 
     const cluster = { self: name, nodes: () => livenessOf(views.current), isMine: (path: string) => this.#rankOf(path) === 0 };
     this.hooks = receiver.hooksOf({ ...parts, storage, store, cluster });
-    void this.hooks.run(scene.signal);
+    void this.hooks.task.run(scene.signal);
 
     const housekeeping = new SimHousekeeping(scene, storage);
     void new Compactor({ maxRunning: 1 }, { ...parts, housekeeping, rankOf: (path) => this.#rankOf(path), isBusy: () => false });
     const isMine = (poolId: string) => views.current.ring.owners(poolId, 1)[0]?.name === name;
     const areMarksComplete = () => !isOld && this.membership.recordFormat >= changeMarkFormat;
     const sweeping = { ...parts, storage, marks: new SweepMarks({ ...parts, store }), isMine, areMarksComplete };
-    if (plan.gcIntervalMs) void new GarbageSweep({ intervalMs: plan.gcIntervalMs, fullPassIntervalMs: hourMs }, sweeping).run(scene.signal);
+    if (plan.gcIntervalMs) {
+      const garbage = new GarbageSweep({ intervalMs: plan.gcIntervalMs, fullPassIntervalMs: hourMs }, sweeping);
+      for (const task of [garbage.task, garbage.memberWatch]) void task.run(scene.signal);
+    }
 
     const publish = storage.publish.bind(storage);
     storage.publish = async (request, signal) => {

@@ -71,6 +71,11 @@ export class SimClock implements Clock {
     return this.#heap.length - this.#disposed;
   }
 
+  /** When the next timer is due. It may be one that was disposed. */
+  get nextDueMs(): number | undefined {
+    return this.#heap[0]?.dueMs;
+  }
+
   timer(ms: number, fn: () => void): SimTimer {
     const timer = new SimTimer(this, this.#nowMs + Math.max(ms, 0), this.#nextId++, fn);
     this.#push(timer);

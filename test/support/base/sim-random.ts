@@ -16,3 +16,6 @@ export function simRandom(seed: number): Random {
     bytes: (count) => Uint8Array.from({ length: count }, () => Math.floor(next() * 256)),
   };
 }
+
+/** Always draws the middle of a range, so that jitter leaves an interval as it is. */
+export const noJitter: Random = { float: () => 0.5, int: (below) => Math.floor(below / 2), bytes: (count) => new Uint8Array(count) };

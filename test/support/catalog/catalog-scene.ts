@@ -1,6 +1,13 @@
 import { pathToFileURL } from "node:url";
-import { LateInit, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
-import { type Catalog, type CatalogEntry, type ChangeSource, createCatalog, type RepositorySource } from "../../../src/catalog/index.ts";
+import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
+import {
+  type Catalog,
+  type CatalogDatabase,
+  type CatalogEntry,
+  type ChangeSource,
+  createCatalog,
+  type RepositorySource,
+} from "../../../src/catalog/index.ts";
 import { createLoadBalancer, type LoadBalancer } from "../../../src/db/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { createRepositorySource } from "../../../src/repository/index.ts";
@@ -42,8 +49,6 @@ export async function openCatalogScene(cluster: PostgresCluster): Promise<Catalo
   const use = <T extends AsyncDisposable>(part: T): T => closing.use("part", part, disposeAsync);
   use(dir);
   const database = use(await createLoadBalancer({ primary: cluster.primary.url }, parts));
-  const lateDatabase = new LateInit<LoadBalancer>();
-  lateDatabase.set(database);
   const openStore = async () => use(await openObjectStore(pathToFileURL(`${dir.path}/objects`).href, parts));
   const openStorage = async () => use(provenStorage(await openStore()));
   const tracked = withChangeMarks({ ...parts, store: await openStore() });
@@ -64,7 +69,7 @@ export async function openCatalogScene(cluster: PostgresCluster): Promise<Catalo
     database,
     openStorage,
     openCatalog: async () =>
-      use(await createCatalog({ maxRetryDelayMs: 200, healthIntervalMs: 100 }, { ...parts, database: lateDatabase })),
+      use(await createCatalog({ maxRetryDelayMs: 200, healthIntervalMs: 100 }, { ...parts, database: openDatabase(database) })),
     create: async (path) => {
       await storage.create(path, { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
       return await truth(path);
@@ -93,4 +98,9 @@ export async function openCatalogScene(cluster: PostgresCluster): Promise<Catalo
     },
     [Symbol.asyncDispose]: () => closing.close(),
   };
+}
+
+/** The database of a catalog, open from the start. */
+export function openDatabase(balancer: LoadBalancer): CatalogDatabase {
+  return { balancer, problem: "", whenOpen: async () => balancer };
 }

@@ -1,4 +1,4 @@
-import { type Clock, CodedError, defaultPlacement, LateInit, MemoryBudget, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { type Clock, CodedError, defaultPlacement, MemoryBudget, systemClock, systemRandom } from "../../../src/base/index.ts";
 import type { RepositoryCache, RepositoryPin } from "../../../src/cache/index.ts";
 import type { Catalog, CatalogEntry } from "../../../src/catalog/index.ts";
 import type { Git, GitObject } from "../../../src/git/index.ts";
@@ -6,6 +6,7 @@ import { type CallContext, rpcNamesOf } from "../../../src/grpc/server/index.ts"
 import {
   createServices,
   type DrainProgress,
+  type LeaseHolder,
   type NodeCheck,
   type PeerProbes,
   type ServicesDeps,
@@ -15,13 +16,7 @@ import { silentLogger } from "../../../src/observability/index.ts";
 import { postJson } from "../../../src/policy/auth/index.ts";
 import type { Repository__Output } from "../../../src/proto/gen/gitaly/Repository.ts";
 import type { RefEntry } from "../../../src/refs/index.ts";
-import {
-  ClusteredRepositories,
-  createGitSessions,
-  createSmartHttp,
-  LinkedPacks,
-  type Repositories,
-} from "../../../src/repository/index.ts";
+import { ClusteredRepositories, createGitSessions, createSmartHttp, LinkedPacks } from "../../../src/repository/index.ts";
 import { Ring } from "../../../src/ring/index.ts";
 import type { MemberInfo, MemberView } from "../../../src/routing/index.ts";
 import type {
@@ -138,7 +133,8 @@ export class ServicesFixture {
   cacheDir = "/";
   tokenKeys: readonly string[] = [];
   requiresHttpAuth = false;
-  readonly probes = new LateInit<PeerProbes>();
+  probes: PeerProbes | undefined;
+  leases: LeaseHolder | undefined;
   git: Partial<Git> = {};
   cache: Partial<RepositoryCache> = {};
   storage: Partial<RepositoryStorage & StorageHousekeeping> = {};
@@ -164,15 +160,17 @@ export class ServicesFixture {
   }
 
   get deps(): ServicesDeps {
-    const repositories = new LateInit<Repositories>();
-    repositories.set(this.clustered());
+    const clustered = this.clustered();
+    const repositories = () => clustered;
     return {
       tokens: repositoryTokens(this.tokenKeys, this.clock),
       clock: this.clock,
       logger: silentLogger,
       repositories,
       smartHttp: createSmartHttp(repositories),
-      lfs: new LateInit(),
+      lfs: () => {
+        throw new Error("this test has no LFS store");
+      },
       openLfsObject: async () => undefined,
       requiresHttpAuth: () => this.requiresHttpAuth,
       sessions: createGitSessions(repositories, { clock: this.clock }),
@@ -196,11 +194,13 @@ export class ServicesFixture {
         clusterId: () => "cluster-1",
         locations: () => ({ objectStorage: "file:///objects", database: "postgres://db" }),
         state: () => this.nodeState,
+        storageStatuses: () => clustered.storages,
+        diagnostics: () => clustered.checks,
       },
       view: () => this.#view,
       routingView: () => this.#view,
-      probes: this.probes,
-      leases: new LateInit(),
+      probes: () => this.probes,
+      leases: () => this.leases,
       onViewChange: (listener) => {
         this.listeners.add(listener);
         return { [Symbol.dispose]: () => void this.listeners.delete(listener) };

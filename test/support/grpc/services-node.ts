@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { type Caller, type Clock, LateInit, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { type Caller, type Clock, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { createRepositoryCache } from "../../../src/cache/index.ts";
 import type { CatalogEntry } from "../../../src/catalog/index.ts";
 import { createGit, type GitOptions } from "../../../src/git/index.ts";
@@ -14,7 +14,6 @@ import {
   createGitSessions,
   createSmartHttp,
   LinkedPacks,
-  type Repositories,
   SharedFetches,
   type SharedFetchesOptions,
   type SmartHttp,
@@ -93,8 +92,7 @@ export async function startServicesNode(
       optimize: (path, wish, signal) => upkeep.optimize(path, wish, signal),
     },
   );
-  const repositories = new LateInit<Repositories>();
-  repositories.set(clustered);
+  const repositories = () => clustered;
   const smartHttp = createSmartHttp(repositories);
   const sessions = createGitSessions(repositories, { clock: systemClock });
   const deps: ServicesDeps = { ...fixture.deps, repositories, smartHttp, sessions, filterHistory: git.filterHistory };

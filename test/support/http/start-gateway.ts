@@ -1,4 +1,5 @@
-import { defaultPlacement, LateInit, systemClock } from "../../../src/base/index.ts";
+import { defaultPlacement, systemClock } from "../../../src/base/index.ts";
+import { nodeStarting } from "../../../src/grpc/services/index.ts";
 import { createGateway, type Gateway, type GatewayDeps, type GatewayOptions } from "../../../src/http/server/index.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { CallLimits, noCallLimits } from "../../../src/policy/limits/index.ts";
@@ -20,7 +21,9 @@ export async function makeGateway(
     {
       smartHttp,
       access: deps.access ?? (await openAccess(["x"])),
-      lfs: new LateInit(),
+      lfs: () => {
+        throw nodeStarting();
+      },
       view: () => memberView(name, [memberInfo(name)], [name]),
       placementOf: () => defaultPlacement,
       ready: () => ({ ready: true, reason: "" }),

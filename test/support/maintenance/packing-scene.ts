@@ -99,7 +99,7 @@ export class PackingScene implements AsyncDisposable {
 
   /** Forks "a.git". `uploadedShare` compares the files that the fork has uploaded with all files of the source. */
   async fork(path: string, branch?: string): Promise<{ readonly fork: Generation; readonly uploadedShare: number }> {
-    await this.node.deps.repositories.value.fork(named("a.git"), named(path), branch ? { branch } : {}, neverAborted);
+    await this.node.deps.repositories().fork(named("a.git"), named(path), branch ? { branch } : {}, neverAborted);
     const [source, fork] = [await this.newest(), await this.newest(path)];
     const ownBytes = (generation: Generation) =>
       artifactsOf(generation).reduce((sum, { name, sizeBytes }) => sum + (name.startsWith(generation.repoId) ? sizeBytes : 0), 0);
@@ -116,7 +116,7 @@ export class PackingScene implements AsyncDisposable {
 
   /** Runs stock git on the node's copy of a repository. */
   async inspect(path: string, args: readonly string[]): Promise<string> {
-    await using version = await this.node.deps.repositories.value.open(named(path), neverAborted);
+    await using version = await this.node.deps.repositories().open(named(path), neverAborted);
     const { gitDir, objectDir } = await version.read((view) => view.snapshot(neverAborted, { withRefs: true }), neverAborted);
     const { code, stdout, stderr } = await runGit(args, { env: { GIT_DIR: gitDir, GIT_OBJECT_DIRECTORY: objectDir } });
     if (code !== 0) throw new Error(`git ${args.join(" ")} failed: ${stderr}`);

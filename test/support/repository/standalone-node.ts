@@ -1,6 +1,6 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { type Caller, LateInit, neverAborted, type RepositoryName, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { type Caller, neverAborted, type RepositoryName, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { createGit, type Git, type GitOptions } from "../../../src/git/index.ts";
 import { Hooks, type HooksOptions } from "../../../src/hooks/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../../../src/observability/index.ts";
@@ -49,9 +49,10 @@ export async function startStandaloneNode(
     { ...shared, git: { ...git, startRefTransaction }, hooks: new Hooks(options.hooks ?? {}, { ...shared, git, post: postJson }) },
   );
   await repositories.prepare(neverAborted);
-  const late = new LateInit<Repositories>();
-  late.set(repositories);
-  const front = await startSmartHttpFront(createSmartHttp(late), options.caller);
+  const front = await startSmartHttpFront(
+    createSmartHttp(() => repositories),
+    options.caller,
+  );
   return {
     repositories,
     git,

@@ -2,12 +2,20 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Config } from "../../../src/config/index.ts";
 import { loadConfig } from "../../../src/config/index.ts";
+import type { TransportFactory } from "../../../src/gossip/index.ts";
 import { createMetrics, type LogFields, type Logger } from "../../../src/observability/index.ts";
+import { createServer, type ServerOverrides } from "../../../src/server/create-server.ts";
 import type { GitalyServer } from "../../../src/server/gitaly-server.ts";
-import { createServer, type ServerOverrides } from "../../../src/server/index.ts";
+import type { ObjectStore } from "../../../src/storage/index.ts";
+import { defaultManagedStoreOptions, ManagedStore } from "../../../src/storage/managed/managed-store.ts";
+import { SimClock } from "../base/sim-clock.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import { configInput } from "../config/config-input.ts";
 import { removeDataDirs, withoutDatabase } from "./gitaly-process.ts";
+import { advance, runTask, whenIdle, whileTimePasses } from "./step-node.ts";
+
+/** A node that waited for this database to come back would seldom be idle. */
+const absentDatabase = { ...withoutDatabase, GITALY_DATABASE_PRIMARY_ATTEMPTS: "1" };
 
 /** A logger that keeps each line as JSON text. */
 function keptLog(): { readonly lines: string[]; readonly logger: Logger } {
@@ -39,6 +47,25 @@ export interface ServerNode {
   readonly log: readonly string[];
   /** Reads the metrics page. */
   metrics(): Promise<string>;
+  /**
+   * Resolves when the node has started and neither background work nor a write or an HTTP request is running. Work that waits for its
+   * next run does not count.
+   */
+  idle(): Promise<void>;
+  /** Runs the periodic task of this name once, and waits until the node is idle. Rejects if the task fails. */
+  runTask(name: string): Promise<void>;
+  /** Advances the node's {@link SimClock}, timer by timer. Before each one, all nodes of the fixture become idle. */
+  advance(ms: number): Promise<void>;
+}
+
+export interface NodeOptions extends ServerOverrides {
+  readonly env?: Record<string, string>;
+  /** The text of a configuration file. */
+  readonly toml?: string;
+  /** The driver below the node's store, which the node takes for a bucket. Nodes may share one. Default: a directory. */
+  readonly objectStore?: ObjectStore;
+  /** Default: UDP and TCP on loopback. */
+  readonly gossipTransport?: TransportFactory;
 }
 
 /**
@@ -49,6 +76,7 @@ export class ServerFixture implements AsyncDisposable {
   readonly root: string;
   readonly #dir: AsyncDisposable;
   readonly #servers: GitalyServer[] = [];
+  readonly #clocks = new Set<SimClock>();
 
   private constructor(dir: { readonly path: string } & AsyncDisposable) {
     this.root = dir.path;
@@ -70,7 +98,8 @@ export class ServerFixture implements AsyncDisposable {
       ...flags,
     };
     // A file with storages of its own takes no settings of a cluster.
-    const clusterEnv = toml === undefined ? { ...withoutDatabase, GITALY_DRAIN_LINGER: "100ms" } : {};
+    const hasDatabase = "GITALY_DATABASE_URL" in env || "database" in flags;
+    const clusterEnv = toml === undefined ? { ...(hasDatabase ? {} : absentDatabase), GITALY_DRAIN_LINGER: "100ms" } : {};
     return loadConfig(configInput({ flags: given, env: { ...clusterEnv, ...env }, ...(toml === undefined ? {} : { toml }) }));
   }
 
@@ -78,23 +107,39 @@ export class ServerFixture implements AsyncDisposable {
   async start(
     name: string,
     flags: Record<string, string | readonly string[]> = {},
-    { env = {}, toml, ...overrides }: ServerOverrides & { env?: Record<string, string>; toml?: string } = {},
+    { env = {}, toml, objectStore, gossipTransport, ...overrides }: NodeOptions = {},
   ): Promise<ServerNode> {
     const { lines, logger } = keptLog();
     const metrics = createMetrics();
-    const server = await createServer(this.config(name, flags, env, toml), { logger, metrics, ...overrides });
+    const config = this.config(name, flags, { ...(objectStore && { GITALY_OBJECT_STORAGE_URL: "s3://fixture" }), ...env }, toml);
+    const server = await createServer(config, {
+      logger,
+      metrics,
+      ...(objectStore && { openStore: async (_url, deps) => new ManagedStore(objectStore, defaultManagedStoreOptions, deps) }),
+      ...(gossipTransport && { bindGossip: gossipTransport }),
+      ...overrides,
+    });
     this.#servers.push(server);
+    if (overrides.clock instanceof SimClock) this.#clocks.add(overrides.clock);
     return {
       server,
       dataDir: join(this.root, name),
       readyFile: join(this.root, `${name}.ready`),
       log: lines,
       metrics: () => metrics.expose(),
+      idle: () => whenIdle([server]),
+      runTask: (task) => runTask(server, task),
+      advance: (ms) => advance(overrides.clock, ms, this.#servers),
     };
   }
 
+  /** Resolves when all nodes are idle at the same time. */
+  idle(): Promise<void> {
+    return whenIdle(this.#servers);
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all(this.#servers.map((server) => server.destroy()));
+    await whileTimePasses(this.#clocks, Promise.all(this.#servers.map((server) => server.destroy())));
     await removeDataDirs(this.root);
     await this.#dir[Symbol.asyncDispose]();
   }

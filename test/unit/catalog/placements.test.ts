@@ -35,7 +35,6 @@ async function withPlacements(
     clock,
     random: simRandom(1),
     logger: silentLogger,
-    ready: clock.sleep(readyMs, stop.signal),
     read: async (limit: number) => {
       readAtMs.push(clock.monotonic());
       await read(clock);
@@ -43,7 +42,7 @@ async function withPlacements(
     },
   };
   const placements = new Placements({ intervalMs: 5000, maxKnown: 2 }, deps);
-  const running = placements.run(stop.signal);
+  const running = clock.sleep(readyMs, stop.signal).then(() => placements.task.run(stop.signal));
   await work({ clock, placements, readAtMs });
   stop.abort(new Error("the test is over"));
   await running;

@@ -5,6 +5,7 @@ import { checkEnforced } from "../../../src/grpc/services/cluster/check-enforced
 import { silentLogger } from "../../../src/observability/index.ts";
 import type { MemberInfo } from "../../../src/routing/index.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 import { memberInfo, memberView } from "../../support/cluster/member-view.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 
@@ -23,7 +24,7 @@ function scene() {
   const node = (options = {}, nodeClock = clock) =>
     new RevokedTokens(
       { acceptsTokens: true, maxRecordFormat: undefined, ...options },
-      { store, clock: nodeClock, logger: silentLogger, view, recordFormat: () => state.recordFormat },
+      { store, clock: nodeClock, random: simRandom(1), logger: silentLogger, view, recordFormat: () => state.recordFormat },
     );
   return { clock, state, store, node, tomorrow: clock.now() + dayMs };
 }
@@ -33,11 +34,11 @@ test("another node knows a revocation after three seconds", async () => {
   const [first, second] = [node(), node()];
   await Promise.all([first.refresh(neverAborted), second.refresh(neverAborted)]);
   const stop = new AbortController();
-  const running = second.run(stop.signal);
+  const running = second.task?.run(stop.signal);
   await first.add(digest("a"), tomorrow, neverAborted);
   expect([first.has(digest("a")), second.has(digest("a"))]).toEqual([true, false]);
   await clock.advance(3000);
-  await expect.poll(() => second.has(digest("a"))).toBe(true);
+  expect(second.has(digest("a"))).toBe(true);
   expect(second.has(digest("b"))).toBe(false);
   stop.abort();
   await running;
@@ -109,6 +110,5 @@ test("a node without token keys sends no requests", async () => {
   const { store, node } = scene();
   const revoked = node({ acceptsTokens: false });
   await revoked.refresh(neverAborted);
-  await revoked.run(neverAborted);
-  expect([store.requests, revoked.checks]).toEqual([[], []]);
+  expect([store.requests, revoked.checks, revoked.task]).toEqual([[], [], undefined]);
 });

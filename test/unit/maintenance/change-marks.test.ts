@@ -187,7 +187,7 @@ test("all pools are visited while a member leaves no marks, and once after it is
   await node.create("a.git");
   await node.sweepDaily(2);
   const stop = new AbortController();
-  const running = node.sweep.run(stop.signal);
+  const running = node.sweep.memberWatch.run(stop.signal);
   const visits = async () => {
     await clock.advance(20_000);
     scene.requests.length = 0;

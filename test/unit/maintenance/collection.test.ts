@@ -3,6 +3,7 @@ import { CodedError, neverAborted } from "../../../src/base/index.ts";
 import { ExpirySweep, GarbageSweep } from "../../../src/maintenance/index.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
+import { noJitter } from "../../support/base/sim-random.ts";
 import { sweepOfAllPools } from "../../support/maintenance/sweep-parts.ts";
 
 const minute = 60_000;
@@ -44,7 +45,7 @@ test("sweeps begin a while after the start and then follow each other at the int
   const clock = new SimClock();
   const { collected, sweep } = garbageSweep(clock);
   const stop = new AbortController();
-  const running = sweep.run(stop.signal);
+  const running = sweep.task.run(stop.signal);
   await clock.advance(4 * minute);
   expect(collected).toHaveLength(0);
   await clock.advance(12 * minute);
@@ -61,6 +62,7 @@ test("one node removes what is expired, again and again, and a database that is 
   let isMine = false;
   let isDown = true;
   const sweep = new ExpirySweep({
+    random: noJitter,
     expired: async () => {
       if (isDown) throw new CodedError("database_unavailable", "down");
       return Array.from({ length: 20 }, (_, i) => `r${i}`);
@@ -71,7 +73,7 @@ test("one node removes what is expired, again and again, and a database that is 
     logger: silentLogger,
   });
   const stop = new AbortController();
-  const running = sweep.run(stop.signal);
+  const running = sweep.task.run(stop.signal);
   await clock.advance(minute);
   isMine = true;
   await clock.advance(minute);

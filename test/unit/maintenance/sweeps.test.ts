@@ -3,11 +3,19 @@ import { type Clock, CodedError, neverAborted, systemClock } from "../../../src/
 import { ExpirySweep, GarbageSweep } from "../../../src/maintenance/index.ts";
 import { createMetrics, noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
+import { noJitter } from "../../support/base/sim-random.ts";
 import { sweepOfAllPools } from "../../support/maintenance/sweep-parts.ts";
 
 function expiry(remove: (path: string) => Promise<void>) {
   const paths = Array.from({ length: 20 }, (_, i) => String(i));
-  return new ExpirySweep({ clock: systemClock, logger: silentLogger, isMine: () => true, expired: async () => paths, remove });
+  return new ExpirySweep({
+    clock: systemClock,
+    random: noJitter,
+    logger: silentLogger,
+    isMine: () => true,
+    expired: async () => paths,
+    remove,
+  });
 }
 
 const addChecksums = async () => 0;

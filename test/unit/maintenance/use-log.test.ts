@@ -27,7 +27,7 @@ test("a use is published once in an hour, and again after a failure", async () =
     published.push([...paths]);
   });
   const stop = sharedAbortController();
-  const running = log.run(stop.signal);
+  const running = log.task.run(stop.signal);
   log.note("a");
   await expect(log.publish(neverAborted)).rejects.toMatchObject({ code: "database_unavailable" });
   down = false;

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { DiskWatch, disksOf } from "../../../src/server/disk-watch.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
+import { noJitter } from "../../support/base/sim-random.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { until } from "../../support/base/until.ts";
 
@@ -34,7 +35,7 @@ test("what the cache can free counts as room, and a directory that is missing hi
   const cacheBytes = () => 1_000_000 * gibibyte;
   const deps = { clock: new SimClock(), logger: silentLogger, metrics, cacheBytes };
   const metric = async (name: string) => Number(new RegExp(`^${name}\\{disk="data"\\} (\\S+)$`, "m").exec(await metrics.expose())?.[1]);
-  await using watch = new DiskWatch({ dirs, cacheDir: dir.path }, deps);
+  await using watch = new DiskWatch({ dirs, cacheDir: dir.path }, { ...deps, random: noJitter });
   await until("the disk is measured", async () => (await metric("gitaly_disk_size_bytes")) > 0);
   expect(await metric("gitaly_disk_room_bytes")).toBeGreaterThan(1_000_000 * gibibyte);
   expect(await metrics.expose()).not.toContain('disk="gone"');

@@ -38,6 +38,6 @@ test("a node that owns a repository only for callers in its own zone counts as a
 
 test("reads are counted only if the node looks for hot repositories", () => {
   const meter = new ReadMeter({ clock: new SimClock() });
-  expect(meteredReads({ hotReads: 0, maxReplicas: 8 }, meter).onRead).toBeUndefined();
-  expect(meteredReads({ hotReads: 8, maxReplicas: 8 }, meter).onRead).toBeDefined();
+  expect(meteredReads({ hotReads: 0, maxReplicas: 8 }, meter)).toBeUndefined();
+  expect(meteredReads({ hotReads: 8, maxReplicas: 8 }, meter)).toBeDefined();
 });

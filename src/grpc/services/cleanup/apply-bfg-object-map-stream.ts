@@ -31,7 +31,7 @@ export function applyBfgObjectMapStream(deps: Pick<ServicesDeps, "repositories" 
     const { signal } = call;
     const { first, body } = await openBody(requests, ({ objectMap }) => objectMap);
     const name = targetRepository(first.repository, deps.storageNames);
-    await using version = await deps.repositories.value.open(name, signal, { toWrite: true });
+    await using version = await deps.repositories().open(name, signal, { toWrite: true });
     const internal = await internalRefs(version, signal);
     const stale = new Set<ByteString>();
     for await (const group of chunkedAsync(readMap(body, version.objectFormat), ({ oldOid }) => 2 * oldOid.length + 16)) {
@@ -48,13 +48,7 @@ export function applyBfgObjectMapStream(deps: Pick<ServicesDeps, "repositories" 
       yield { entries };
     }
     const newOid = zeroOid(version.objectFormat);
-    await writeRefs(
-      deps.repositories.value,
-      name,
-      () => Array.from(stale, (ref) => ({ ref, newOid, oldOid: undefined })),
-      signal,
-      call.caller,
-    );
+    await writeRefs(deps.repositories(), name, () => Array.from(stale, (ref) => ({ ref, newOid, oldOid: undefined })), signal, call.caller);
     await new CallerConsistency(deps, call).changed(name);
   };
 }

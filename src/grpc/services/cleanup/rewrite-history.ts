@@ -22,7 +22,7 @@ export function rewriteHistory(deps: Pick<ServicesDeps, "repositories" | "clock"
     const name = targetRepository(first?.repository, deps.storageNames);
     using memory = deps.memory?.reserve();
     const filter = await readFilter(first, messages, memory);
-    const repositories = deps.repositories.value;
+    const repositories = deps.repositories();
     await using version = await repositories.open(name, call.signal, { toWrite: true });
     if (version.objectFormat !== "sha1") {
       throw new CodedError("invalid_argument", "git-filter-repo does not support repositories using the SHA256 object format");

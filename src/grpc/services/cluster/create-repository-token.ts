@@ -18,7 +18,7 @@ export function createRepositoryToken(deps: Pick<ServicesDeps, "repositories" | 
     if (lifetimeMs < minLifetimeMs || lifetimeMs > maxLifetimeMs) {
       throw new CodedError("invalid_argument", "a token must be valid for a minute to ten years", { lifetimeMs });
     }
-    await using version = await deps.repositories.value.open(name, call.signal);
+    await using version = await deps.repositories().open(name, call.signal);
     const { repoId: repositoryId } = await version.info(call.signal);
     if (repositoryId === "") throw new CodedError("failed_precondition", "repository tokens are not available in standalone mode");
     const expiresAtMs = deps.clock.now() + lifetimeMs;

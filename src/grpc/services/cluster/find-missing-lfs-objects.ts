@@ -12,6 +12,6 @@ export function findMissingLfsObjects(deps: Pick<ServicesDeps, "lfs" | "storageN
   return async (request: FindMissingLfsObjectsRequest__Output, call: CallContext): Promise<FindMissingLfsObjectsResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.oids.length > maxOids) throw new CodedError("invalid_argument", `a request may have at most ${maxOids} oids`);
-    return { oids: [...(await deps.lfs.value.missing(name, request.oids.map(checkLfsOid), call.signal))] };
+    return { oids: [...(await deps.lfs().missing(name, request.oids.map(checkLfsOid), call.signal))] };
   };
 }

@@ -20,7 +20,7 @@ export function listRepositories(deps: Pick<ServicesDeps, "repositories" | "view
   return async function* (request: ListRepositoriesRequest__Output, call: CallContext): AsyncGenerator<ListRepositoriesResponse> {
     const storageName = request.storageName || (deps.storageNames[0] ?? "");
     checkStorageName(storageName, deps.storageNames);
-    const { generations } = deps.repositories.value;
+    const { generations } = deps.repositories();
     if (request.scanStore && generations) {
       for await (const paths of generations.storedPaths(call.signal)) {
         for (const chunk of chunked(paths, (path) => 3 * path.length))
@@ -36,7 +36,7 @@ export function listRepositories(deps: Pick<ServicesDeps, "repositories" | "view
     for (let more = true; more && left > 0; ) {
       // One extra entry shows whether there is a next page.
       const wanted = Math.min(left, pageSize - 1);
-      const found = await deps.repositories.value.list({ storageName, prefix, after, limit: wanted + 1 }, call.signal, consistency.caller);
+      const found = await deps.repositories().list({ storageName, prefix, after, limit: wanted + 1 }, call.signal, consistency.caller);
       const entries = found.slice(0, wanted);
       more = found.length > entries.length;
       left -= entries.length;

@@ -23,7 +23,7 @@ export function previewRing(deps: Pick<ServicesDeps, "repositories" | "view" | "
     const moves = new RingMoves(storageName, (path) => deps.placementOf(path), ring, changedRing(ring, request));
     let top: Move[] = [];
     for (let after: string | undefined = ""; after !== undefined; ) {
-      const page = await deps.repositories.value.list({ storageName, prefix: "", after, limit: pageSize }, signal);
+      const page = await deps.repositories().list({ storageName, prefix: "", after, limit: pageSize }, signal);
       const moved = page.map((repository) => moves.add(repository)).filter((move) => move !== undefined);
       if (request.listAll) yield* messages(moved);
       else top = [...top, ...moved].sort((a, b) => b.sizeBytes - a.sizeBytes).slice(0, topMoves);

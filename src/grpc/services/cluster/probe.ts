@@ -4,5 +4,5 @@ import type { ServicesDeps } from "../services-deps.ts";
 
 /** Probe: reports this node's name and whether it can serve. A node that does not gossip yet reports only its name. */
 export function probe(deps: Pick<ServicesDeps, "node" | "probes">) {
-  return async (request: ProbeRequest__Output): Promise<ProbeResponse> => ({ ...deps.probes.ifSet?.probe(request), node: deps.node.name });
+  return async (request: ProbeRequest__Output): Promise<ProbeResponse> => ({ ...deps.probes()?.probe(request), node: deps.node.name });
 }

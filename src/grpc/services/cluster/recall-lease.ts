@@ -5,6 +5,6 @@ import type { ServicesDeps } from "../services-deps.ts";
 /** RecallLease: responds from memory, since a write on another node waits for it. */
 export function recallLease(deps: Pick<ServicesDeps, "leases">) {
   return async ({ leaseId, relativePath: path, generation }: RecallLeaseRequest__Output): Promise<RecallLeaseResponse> => ({
-    confirmed: deps.leases.ifSet?.confirmRecall({ leaseId, path, n: Number(generation) }) === true,
+    confirmed: deps.leases()?.confirmRecall({ leaseId, path, n: Number(generation) }) === true,
   });
 }

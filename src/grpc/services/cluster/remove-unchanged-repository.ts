@@ -14,7 +14,7 @@ export function removeUnchangedRepository(deps: Pick<ServicesDeps, "repositories
     const name = targetRepository(request.repository, deps.storageNames);
     if (!/^[0-9a-f]{64}$/.test(request.refsDigest))
       throw new CodedError("invalid_argument", "refs_digest must be a SHA-256 in lowercase hex");
-    await deps.repositories.value.remove(name, call.signal, call.caller, request.refsDigest);
+    await deps.repositories().remove(name, call.signal, call.caller, request.refsDigest);
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

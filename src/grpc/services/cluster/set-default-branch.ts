@@ -12,8 +12,8 @@ export function setDefaultBranch(deps: Pick<ServicesDeps, "repositories" | "cloc
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.defaultBranch.length === 0) throw new CodedError("invalid_argument", "default_branch is not set");
     const head = branchHead(request.defaultBranch);
-    await deps.repositories.value.setHead(name, head, call.signal, call.caller);
-    await using version = await deps.repositories.value.open(name, call.signal);
+    await deps.repositories().setHead(name, head, call.signal, call.caller);
+    await using version = await deps.repositories().open(name, call.signal);
     const exists = version.refs.get(head) !== undefined;
     await new CallerConsistency(deps, call).changed(name);
     return { exists };

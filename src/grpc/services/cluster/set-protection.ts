@@ -13,8 +13,8 @@ export function setProtection(deps: Pick<ServicesDeps, "repositories" | "clock" 
     const name = targetRepository(request.repository, deps.storageNames);
     const change = { protect: patternsOf(request.protect), unprotect: patternsOf(request.unprotect) };
     if (change.protect.length > 0) checkEnforced(deps.view(), "branch protection");
-    await deps.repositories.value.setProtection(name, change, call.signal, call.caller);
-    await using version = await deps.repositories.value.open(name, call.signal);
+    await deps.repositories().setProtection(name, change, call.signal, call.caller);
+    await using version = await deps.repositories().open(name, call.signal);
     const unmatched: ByteString[] = [];
     for (const pattern of change.protect) if (!(await matchesAny(pattern, version.refs))) unmatched.push(pattern);
     await new CallerConsistency(deps, call).changed(name);

@@ -12,8 +12,8 @@ export function setSymbolicRef(deps: Pick<ServicesDeps, "repositories" | "clock"
     const ref = request.symbolicRef?.name.toString("latin1") ?? "";
     if (ref === "") throw new CodedError("invalid_argument", "symbolic_ref names no ref");
     const target = request.symbolicRef?.target.toString("latin1") || undefined;
-    await deps.repositories.value.setSymbolicRef(name, ref, target, call.signal, call.caller);
-    await using version = await deps.repositories.value.open(name, call.signal);
+    await deps.repositories().setSymbolicRef(name, ref, target, call.signal, call.caller);
+    await using version = await deps.repositories().open(name, call.signal);
     const exists = target !== undefined && version.refs.get(target) !== undefined;
     await new CallerConsistency(deps, call).changed(name);
     return { exists };

@@ -3,14 +3,16 @@ import type { NodeCheck, ServicesDeps } from "../services-deps.ts";
 import { drainMessage } from "./drain-message.ts";
 
 /** Status: this node's state. The call responds from memory and probes nothing. */
-export function status(deps: Pick<ServicesDeps, "node" | "view" | "repositories" | "database" | "clock" | "standalone">) {
+export function status(deps: Pick<ServicesDeps, "node" | "view" | "database" | "clock" | "standalone">) {
   return async (): Promise<StatusResponse> => {
     const { node } = deps;
     const { members, ring } = deps.view();
     const { state, checks } = node.state();
     const locations = node.locations();
     const drain = node.drainProgress();
-    const all = new Map<string, NodeCheck>([...ownChecks(deps), ...checks].map((check) => [check.name, check]));
+    const all = new Map<string, NodeCheck>(
+      [...node.diagnostics(), ...discoveryCheck(deps.database()), ...checks].map((check) => [check.name, check]),
+    );
     return {
       node: node.name,
       clusterId: node.clusterId(),
@@ -31,10 +33,6 @@ export function status(deps: Pick<ServicesDeps, "node" | "view" | "repositories"
       ...(drain && { drain: drainMessage(node.name, drain) }),
     };
   };
-}
-
-function ownChecks({ repositories, database }: Pick<ServicesDeps, "repositories" | "database">): NodeCheck[] {
-  return [...(repositories.ifSet?.checks ?? []), ...discoveryCheck(database())];
 }
 
 /** The check of the database discovery. Empty without discovery. */

@@ -11,7 +11,7 @@ export function uploadLfsObject(deps: Pick<ServicesDeps, "lfs" | "storageNames" 
     const { first, body } = await openBody(requests, ({ data }) => data);
     const name = targetRepository(first.repository, deps.storageNames);
     const object = { oid: checkLfsOid(first.oid), size: Number(first.size) };
-    await deps.lfs.value.add(name, object, body, call.signal);
+    await deps.lfs().add(name, object, body, call.signal);
     deps.audit?.write({ access: "write", caller: call.caller, repository: name, details: { lfs_object: object.oid } });
     return {};
   };

@@ -40,7 +40,7 @@ export function resolveConflicts(deps: Deps) {
     const committer = signatureOf(user, header.timestamp, deps.clock);
     using memory = deps.memory?.reserve();
     const resolutions = await readResolutions(messages, memory);
-    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, header.repository, user));
+    await using write = await deps.repositories().write(name, signal, userCallerOf(call, header.repository, user));
     for (const oid of [ours, theirs]) {
       if (objectIdProblem(oid, write.base.objectFormat) === undefined) continue;
       throw new CodedError("internal", "Rugged::InvalidError: unable to parse OID - contains invalid characters");

@@ -12,7 +12,7 @@ export function walkRepos(deps: Pick<ServicesDeps, "repositories" | "clock" | "s
     checkStorageName(storageName, deps.storageNames);
     const consistency = new CallerConsistency(deps, call);
     for (let after: string | undefined = ""; after !== undefined; ) {
-      const page = await deps.repositories.value.list({ storageName, prefix: "", after, limit: pageSize }, call.signal, consistency.caller);
+      const page = await deps.repositories().list({ storageName, prefix: "", after, limit: pageSize }, call.signal, consistency.caller);
       for (const { path, updatedAtMs } of page) {
         yield {
           relativePath: path,

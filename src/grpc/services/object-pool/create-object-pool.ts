@@ -14,7 +14,7 @@ export function createObjectPool(deps: Pick<ServicesDeps, "repositories" | "stor
     if (!request.origin) throw new CodedError("invalid_argument", "no origin repository");
     const pool = poolName(request.objectPool, deps.storageNames);
     const origin = targetRepository(request.origin, deps.storageNames);
-    const repositories = deps.repositories.value;
+    const repositories = deps.repositories();
     if (repositories.objectPools.holdObjects)
       await awaitCreation("object pool", repositories.fork(origin, pool, {}, call.signal, call.caller));
     else {

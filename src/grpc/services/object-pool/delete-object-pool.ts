@@ -10,9 +10,12 @@ import { poolName } from "./pool-name.ts";
 export function deleteObjectPool(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
   return async (request: DeleteObjectPoolRequest__Output, call: CallContext): Promise<DeleteObjectPoolResponse> => {
     const pool = poolName(request.objectPool, deps.storageNames);
-    await deps.repositories.value.remove(pool, call.signal, call.caller).catch((error: unknown) => {
-      if (!CodedError.is(error, "repository_not_found")) throw error;
-    });
+    await deps
+      .repositories()
+      .remove(pool, call.signal, call.caller)
+      .catch((error: unknown) => {
+        if (!CodedError.is(error, "repository_not_found")) throw error;
+      });
     await new CallerConsistency(deps, call).changed(pool);
     return {};
   };

@@ -7,7 +7,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 export function disconnectGitAlternates(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: DisconnectGitAlternatesRequest__Output, call: CallContext): Promise<DisconnectGitAlternatesResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    await deps.repositories.value.objectPools.unlink(name, call.signal, call.caller);
+    await deps.repositories().objectPools.unlink(name, call.signal, call.caller);
     return {};
   };
 }

@@ -14,7 +14,7 @@ export function fetchIntoObjectPool(deps: Pick<ServicesDeps, "repositories" | "s
     if (!request.origin) throw new CodedError("invalid_argument", "origin is empty");
     const pool = poolName(request.objectPool, deps.storageNames);
     const origin = targetRepository(request.origin, deps.storageNames);
-    const repositories = deps.repositories.value;
+    const repositories = deps.repositories();
     await checkPoolFor(repositories, pool, origin, call.signal);
     if (repositories.objectPools.holdObjects) await mirror(repositories, origin, pool, call);
     return {};

@@ -7,7 +7,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 export function getObjectPool(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: GetObjectPoolRequest__Output, call: CallContext): Promise<GetObjectPoolResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    const repository = await deps.repositories.value.objectPools.poolOf(name, call.signal);
+    const repository = await deps.repositories().objectPools.poolOf(name, call.signal);
     return repository ? { objectPool: { repository } } : {};
   };
 }

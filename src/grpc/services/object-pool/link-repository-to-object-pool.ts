@@ -9,8 +9,8 @@ export function linkRepositoryToObjectPool(deps: Pick<ServicesDeps, "repositorie
   return async (request: LinkRepositoryToObjectPoolRequest__Output, call: CallContext): Promise<LinkRepositoryToObjectPoolResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const pool = poolName(request.objectPool, deps.storageNames);
-    await checkPoolFor(deps.repositories.value, pool, name, call.signal);
-    await deps.repositories.value.objectPools.link(name, pool, call.signal, call.caller);
+    await checkPoolFor(deps.repositories(), pool, name, call.signal);
+    await deps.repositories().objectPools.link(name, pool, call.signal, call.caller);
     return {};
   };
 }

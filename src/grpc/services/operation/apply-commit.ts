@@ -46,7 +46,7 @@ export async function applyCommit(
   const name = targetRepository(request.repository, deps.storageNames);
   checkRequired(request, { user: "empty User", commit: "empty Commit", branchName: "empty BranchName", message: "empty Message" });
   const { user, branchName, startBranchName, message } = request;
-  await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, user));
+  await using write = await deps.repositories().write(name, signal, userCallerOf(call, request.repository, user));
   const { base } = write;
   await using draft = await Draft.begin(base);
   const start = (startBranchName.length > 0 ? startBranchName : branchName).toString("latin1");

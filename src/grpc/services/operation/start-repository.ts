@@ -45,9 +45,8 @@ export async function openStart(
   }
   const { signal } = call;
   const source = targetRepository(repository, deps.storageNames);
-  const version = await deps.repositories.value.open(source, signal);
-  const copyLfsObjects = (oid: string, { base }: Draft) =>
-    deps.lfs.value.copy(source, target, newPointers(version, base, oid, signal), signal);
+  const version = await deps.repositories().open(source, signal);
+  const copyLfsObjects = (oid: string, { base }: Draft) => deps.lfs().copy(source, target, newPointers(version, base, oid, signal), signal);
   return {
     ...localRevisions(version, signal),
     fetch: async (oid, into) => {

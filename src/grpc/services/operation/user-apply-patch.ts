@@ -29,7 +29,7 @@ export function userApplyPatch(deps: Pick<ServicesDeps, "repositories" | "clock"
     const name = targetRepository(header.repository, deps.storageNames);
     checkRequired(header, { user: "missing User", targetBranch: "missing Branch" });
     const committer = signatureOf(header.user, header.timestamp, deps.clock);
-    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, header.repository, header.user));
+    await using write = await deps.repositories().write(name, signal, userCallerOf(call, header.repository, header.user));
     const { base } = write;
     const ref = `refs/heads/${header.targetBranch.toString("latin1")}`;
     const tip = base.refs.get(ref)?.oid;

@@ -51,7 +51,7 @@ export function userCommitFiles(deps: Deps) {
     checkRequired(header, { repository: "repository not set", user: "empty User" });
     checkRequired(header, { commitMessage: "empty CommitMessage", branchName: "empty BranchName" });
     const name = targetRepository(header.repository, deps.storageNames);
-    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, header.repository, header.user));
+    await using write = await deps.repositories().write(name, signal, userCallerOf(call, header.repository, header.user));
     const { base } = write;
     await using start = startsInOtherRepository(header) ? await openStart(deps, header.startRepository, name, call) : undefined;
     const { parent, oldOid: tip, isLocal } = await startOfCommit(header, base, start, signal);
@@ -69,7 +69,7 @@ export function userCommitFiles(deps: Deps) {
     const oldOid = (await expectedOldOid(base, header.expectedOldOid, signal, { mayBeZero: true })) ?? tip;
     const ref = `refs/heads/${header.branchName.toString("latin1")}`;
     const signer = header.sign ? deps.signer : undefined;
-    const conversion = appliesAttributes(call, header) ? { contents, lfs: deps.lfs.value, repository: name } : undefined;
+    const conversion = appliesAttributes(call, header) ? { contents, lfs: deps.lfs(), repository: name } : undefined;
     const commit = { ref, oldOid, parent, source, changes, conversion, author, committer, message: header.commitMessage, signer, memory };
     const commitId = await commitFiles(write, commit, signal).catch((error: unknown) => {
       if (error instanceof AttributeRefused) throw new CodedError(error.code, `${quoted(error.path)}: ${error.message}`, error.fields);

@@ -23,7 +23,7 @@ export function userCreateBranch(deps: Pick<ServicesDeps, "repositories" | "cloc
     if (branchName.length === 0) throw new CodedError("invalid_argument", "empty branch name");
     if (!user) throw new CodedError("invalid_argument", "empty user");
     if (startPoint.length === 0) throw new CodedError("invalid_argument", "empty start point");
-    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, repository, user));
+    await using write = await deps.repositories().write(name, signal, userCallerOf(call, repository, user));
     const { base } = write;
     const commit = await findStart(startPoint.toString("latin1"), (start) => base.readObject(start, { as: "commit" }, signal));
     const update = { ref: `refs/heads/${branchName.toString("latin1")}`, oldOid: zeroOid(base.objectFormat), newOid: commit.oid };

@@ -38,7 +38,7 @@ export function userCreateTag(deps: Deps) {
     const name = targetRepository(request.repository, deps.storageNames);
     const { name: person, email, date } = signatureOf(user, request.timestamp, deps.clock);
     const tagger = `${person} <${email}> ${date}`;
-    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, user));
+    await using write = await deps.repositories().write(name, signal, userCallerOf(call, request.repository, user));
     const { base } = write;
     const tagName = request.tagName.toString("latin1");
     const target = await findStart(request.targetRevision.toString("latin1"), (revision) => describe(base, revision, signal));

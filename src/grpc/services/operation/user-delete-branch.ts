@@ -28,7 +28,7 @@ export function userDeleteBranch(deps: Pick<ServicesDeps, "repositories" | "cloc
     const name = targetRepository(repository, deps.storageNames);
     if (branch === "") throw new CodedError("invalid_argument", "bad request: empty branch name");
     if (!user) throw new CodedError("invalid_argument", "bad request: empty user");
-    await using write = await deps.repositories.value.write(name, call.signal, userCallerOf(call, repository, user));
+    await using write = await deps.repositories().write(name, call.signal, userCallerOf(call, repository, user));
     const { refs, objectFormat } = write.base;
     const expected = await expectedOldOid(write.base, request.expectedOldOid, call.signal);
     const ref = `refs/heads/${branch}`;

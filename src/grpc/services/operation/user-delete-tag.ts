@@ -18,7 +18,7 @@ export function userDeleteTag(deps: Pick<ServicesDeps, "repositories" | "clock" 
     const name = targetRepository(repository, deps.storageNames);
     if (tagName === "") throw new CodedError("invalid_argument", "empty tag name");
     if (!user) throw new CodedError("invalid_argument", "empty user");
-    await using write = await deps.repositories.value.write(name, call.signal, userCallerOf(call, repository, user));
+    await using write = await deps.repositories().write(name, call.signal, userCallerOf(call, repository, user));
     const expected = await expectedOldOid(write.base, request.expectedOldOid, call.signal);
     const ref = `refs/tags/${tagName}`;
     const current = write.base.refs.get(ref);

@@ -27,7 +27,7 @@ export function userFFBranch(deps: Pick<ServicesDeps, "repositories" | "clock" |
     const name = targetRepository(request.repository, deps.storageNames);
     checkRequired(request, { branch: "empty branch name", user: "empty user", commitId: "empty commit id" });
     const { user, commitId, expectedOldOid: expected } = request;
-    await using write = await deps.repositories.value.write(name, call.signal, userCallerOf(call, request.repository, user));
+    await using write = await deps.repositories().write(name, call.signal, userCallerOf(call, request.repository, user));
     const { base } = write;
     const ref = `refs/heads/${request.branch.toString("latin1")}`;
     const expectedOid = await expectedOldOid(base, expected, call.signal);

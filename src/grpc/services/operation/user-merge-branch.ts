@@ -32,7 +32,7 @@ export function userMergeBranch(deps: Deps) {
     const { user, message, squash } = request;
     checkRequired(user, { email: "empty user email", name: "empty user name" });
     checkRequired(request, { branch: "empty branch name", commitId: "empty commit ID", message: "empty message" });
-    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, user));
+    await using write = await deps.repositories().write(name, signal, userCallerOf(call, request.repository, user));
     const ref = `refs/heads/${request.branch.toString("latin1")}`;
     const ours = await tipOf(write, ref, request.expectedOldOid, signal);
     const committer = signatureOf(user, request.timestamp, deps.clock);

@@ -23,7 +23,7 @@ export function userMergeToRef(deps: Pick<ServicesDeps, "repositories" | "clock"
     const { user, message } = request;
     const ref = request.targetRef.toString("latin1");
     if (!ref.startsWith("refs/merge-requests")) throw new CodedError("invalid_argument", "invalid target ref");
-    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, user));
+    await using write = await deps.repositories().write(name, signal, userCallerOf(call, request.repository, user));
     const { base } = write;
     const ours = await findSource(base, firstParent.toString("latin1"), problem, signal);
     const theirs = await findSource(base, request.sourceSha, problem, signal);

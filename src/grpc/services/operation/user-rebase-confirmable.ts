@@ -35,7 +35,7 @@ export function userRebaseConfirmable(deps: Deps) {
     checkRequired(header, { remoteRepository: "empty RemoteRepository", remoteBranch: "empty RemoteBranch" });
     const { user, branchSha } = header;
     const remoteBranch = branchName(header.remoteBranch);
-    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, header.repository, user));
+    await using write = await deps.repositories().write(name, signal, userCallerOf(call, header.repository, user));
     const problem = objectIdProblem(branchSha, write.base.objectFormat);
     if (problem !== undefined) throw new CodedError("not_found", problem);
     await using draft = await Draft.begin(write.base);

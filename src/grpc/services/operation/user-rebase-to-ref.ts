@@ -23,7 +23,7 @@ export function userRebaseToRef(deps: Pick<ServicesDeps, "repositories" | "clock
     });
     const ref = request.targetRef.toString("latin1");
     if (!ref.startsWith("refs/merge-requests")) throw new CodedError("invalid_argument", "invalid TargetRef");
-    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, request.user));
+    await using write = await deps.repositories().write(name, signal, userCallerOf(call, request.repository, request.user));
     const { base } = write;
     const upstream = await findSource(base, request.firstParentRef.toString("latin1"), "invalid FirstParentRef", signal);
     const branch = await findSource(base, request.sourceSha, "invalid SourceSha", signal);

@@ -29,7 +29,7 @@ export function userSquash(deps: Pick<ServicesDeps, "repositories" | "clock" | "
     });
     checkRequired(request.author, { name: "empty author name", email: "empty author email" });
     const { user, author, commitMessage } = request;
-    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, user));
+    await using write = await deps.repositories().write(name, signal, userCallerOf(call, request.repository, user));
     const ours = await resolve(write.base, "start", request.startSha, signal);
     const theirs = await resolve(write.base, "end", request.endSha, signal);
     // Author and committer get the same date.

@@ -19,7 +19,7 @@ export function userUpdateBranch(deps: Pick<ServicesDeps, "repositories" | "cloc
     if (branchName.length === 0) throw new CodedError("invalid_argument", "empty branch name");
     if (oldrev.length === 0) throw new CodedError("invalid_argument", "empty oldrev");
     if (newrev.length === 0) throw new CodedError("invalid_argument", "empty newrev");
-    await using write = await deps.repositories.value.write(name, call.signal, userCallerOf(call, repository, user));
+    await using write = await deps.repositories().write(name, call.signal, userCallerOf(call, repository, user));
     const { objectFormat } = write.base;
     const newOid = parseOid("newrev", newrev, objectFormat);
     const update = { ref: `refs/heads/${branchName.toString("latin1")}`, oldOid: parseOid("oldrev", oldrev, objectFormat), newOid };

@@ -26,7 +26,7 @@ export function userUpdateSubmodule(deps: Pick<ServicesDeps, "repositories" | "c
     if (!/^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(request.commitSha)) throw new CodedError("invalid_argument", "invalid CommitSha");
     checkRequired(request, { branch: "empty Branch", submodule: "empty Submodule", commitMessage: "empty CommitMessage" });
     const { user, commitSha, submodule, commitMessage: message } = request;
-    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, user));
+    await using write = await deps.repositories().write(name, signal, userCallerOf(call, request.repository, user));
     const { base } = write;
     if (objectIdProblem(toByteString(commitSha), base.objectFormat) !== undefined) {
       throw new CodedError("invalid_argument", "invalid CommitSha");

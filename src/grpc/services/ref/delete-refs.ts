@@ -27,7 +27,7 @@ export function deleteRefs(deps: Pick<ServicesDeps, "repositories" | "clock" | "
       dangling = [...base.symbolicRefs.keys()].filter((ref) => !base.refs.get(ref) && refs.includes(ref));
       return refs.length > 0 ? deletionsOf(base, refs) : deletionsExcept(base, exceptPrefixes);
     };
-    const repositories = deps.repositories.value;
+    const repositories = deps.repositories();
     const caller = call.caller;
     await writeRefs(repositories, name, choose, call.signal, caller).catch(throwGitalyError);
     for (const ref of dangling) await repositories.setSymbolicRef(name, ref, undefined, call.signal, caller);

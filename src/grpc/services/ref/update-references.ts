@@ -25,9 +25,7 @@ export function updateReferences(deps: Deps) {
   return async (requests: AsyncIterable<UpdateReferencesRequest__Output>, call: CallContext): Promise<UpdateReferencesResponse> => {
     using memory = deps.memory?.reserve();
     const { name, wanted } = await readUpdates(deps, requests, memory, call.signal);
-    await writeRefs(deps.repositories.value, name, (base) => withCheckedNames(base, wanted), call.signal, call.caller).catch(
-      throwGitalyError,
-    );
+    await writeRefs(deps.repositories(), name, (base) => withCheckedNames(base, wanted), call.signal, call.caller).catch(throwGitalyError);
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };
@@ -45,7 +43,7 @@ async function readUpdates(
   for await (const { repository, updates } of requests) {
     if (!target) {
       const name = targetRepository(repository, storageNames);
-      await using version = await repositories.value.open(name, signal, { toWrite: true });
+      await using version = await repositories().open(name, signal, { toWrite: true });
       target = { name, format: version.objectFormat };
     } else if (repository) throw new CodedError("invalid_argument", "repository set in subsequent request");
     if (updates.length === 0) throw new CodedError("invalid_argument", "no updates specified");

@@ -24,7 +24,7 @@ export function updateRemoteMirror(deps: Pick<ServicesDeps, "repositories" | "op
     if (first.remote.url === "") throw new CodedError("invalid_argument", "remote is missing URL");
     const rules = { branches: await branchPatterns(first, messages), keepsDivergent: first.keepDivergentRefs };
     // A stale version would roll the mirror back.
-    await using version = await deps.repositories.value.open(name, signal, { maxStaleMs: 0 });
+    await using version = await deps.repositories().open(name, signal, { maxStaleMs: 0 });
     await using session = await deps.openRemote(remoteOf(first.remote, first), await version.read(async (view) => view, signal), signal);
     const { pushes, divergent } = await planMirror(
       version,

@@ -14,7 +14,7 @@ export function backupRepository(deps: Pick<ServicesDeps, "repositories" | "cloc
     if (id === "") throw new CodedError("invalid_argument", "empty BackupId");
     const name = targetRepository(request.repository, deps.storageNames);
     const backup = { name, location: backupLocation(sink, request), id, incremental, earlierId };
-    await createBackup({ repositories: deps.repositories.value, clock: deps.clock }, backup, call.signal);
+    await createBackup({ repositories: deps.repositories(), clock: deps.clock }, backup, call.signal);
     return {};
   };
 }

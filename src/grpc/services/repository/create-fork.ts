@@ -27,7 +27,7 @@ export function createFork(deps: Deps) {
     const options = { ...(branch === "" ? {} : { branch }), ...expiryOf(call, deps.clock) };
     const forking = foreign
       ? forkRemote(deps, { source: foreign, target, options }, call)
-      : deps.repositories.value.fork(source, target, options, call.signal, call.caller);
+      : deps.repositories().fork(source, target, options, call.signal, call.caller);
     await awaitCreation("fork", forking).catch((error: unknown) => {
       if (!CodedError.is(error, "repository_not_found")) throw error;
       // The caller named two repositories.
@@ -56,5 +56,5 @@ async function forkRemote(
   const wanted = new Set(refs);
   const content = contentOf(bundle && { ...bundle, refs: new Map([...bundle.refs].filter(([ref]) => wanted.has(ref))) });
   const replica = { ...info, ...content, ...lifetime, head: branch ?? info.head, hooks: [] };
-  await createReplica({ repositories: deps.repositories.value, name: target, caller: call.caller }, replica, signal);
+  await createReplica({ repositories: deps.repositories(), name: target, caller: call.caller }, replica, signal);
 }

@@ -21,7 +21,7 @@ export function createRepositoryFromBundle(deps: Pick<ServicesDeps, "repositorie
     const options = { bundle: body, memory, ...expiryOf(call, deps.clock) };
     await awaitCreation(
       "repository",
-      createFromBundle(deps.repositories.value, name, options, call.signal, programCallerOf(call, first.repository)),
+      createFromBundle(deps.repositories(), name, options, call.signal, programCallerOf(call, first.repository)),
     );
     await new CallerConsistency(deps, call).changed(name);
     return {};

@@ -15,7 +15,7 @@ export function createRepositoryFromUrl(deps: Pick<ServicesDeps, "repositories" 
     const { url, httpAuthorizationHeader: authorization, resolvedAddress } = request;
     if (url === "") throw new CodedError("invalid_argument", "empty Url");
     const target = {
-      repositories: deps.repositories.value,
+      repositories: deps.repositories(),
       openRemote: deps.openRemote,
       name,
       caller: programCallerOf(call, request.repository),

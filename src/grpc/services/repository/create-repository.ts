@@ -31,7 +31,7 @@ export function createRepository(deps: Pick<ServicesDeps, "repositories" | "cloc
     checkReferenceBackend(request.referenceBackend);
     const headChosen = request.defaultBranch.length > 0;
     const options = { objectFormat, head, headChosen, ...expiryOf(call, deps.clock) };
-    await awaitCreation("repository", deps.repositories.value.create(name, options, call.signal, call.caller));
+    await awaitCreation("repository", deps.repositories().create(name, options, call.signal, call.caller));
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

@@ -14,7 +14,7 @@ export function fetchBundle(deps: Pick<ServicesDeps, "repositories" | "clock" | 
     const name = targetRepository(first.repository, deps.storageNames);
     using memory = deps.memory?.reserve();
     const options = { bundle: body, memory, updatesHead: first.updateHead };
-    await fetch(deps.repositories.value, name, options, call.signal, programCallerOf(call, first.repository));
+    await fetch(deps.repositories(), name, options, call.signal, programCallerOf(call, first.repository));
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

@@ -26,7 +26,7 @@ export function fetchRemote(deps: Pick<ServicesDeps, "repositories" | "openRemot
     const options = { refspecs: refmaps.map((refmap) => namedRefspecs.get(refmap) ?? refmap), force, prune: !noPrune, tags: !noTags };
     using deadline = timeout > 0 ? startDeadline(deps.clock, timeout * 1000, call.signal) : undefined;
     const target = {
-      repositories: deps.repositories.value,
+      repositories: deps.repositories(),
       openRemote: deps.openRemote,
       name,
       caller: programCallerOf(call, request.repository),

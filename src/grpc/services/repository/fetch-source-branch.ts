@@ -24,7 +24,7 @@ export function fetchSourceBranch(deps: Deps) {
     let oldOid: string | undefined;
     let newOid: string;
     {
-      await using write = await deps.repositories.value.write(name, signal, call.caller);
+      await using write = await deps.repositories().write(name, signal, call.caller);
       oldOid = await expectedOldOid(write.base, request.expectedTargetOldOid, signal, { mayBeZero: true });
       await using draft = await Draft.begin(write.base);
       try {
@@ -37,7 +37,7 @@ export function fetchSourceBranch(deps: Deps) {
       }
       if (draft.hasFetched) await write.keep(draft.pack(newOid, [], signal), signal);
     }
-    await writeRefs(deps.repositories.value, name, () => [{ ref, newOid, oldOid }], signal, call.caller).catch((error: unknown) => {
+    await writeRefs(deps.repositories(), name, () => [{ ref, newOid, oldOid }], signal, call.caller).catch((error: unknown) => {
       if (!(error instanceof RefRefused)) throw error;
       const reason = error.problem === "other" ? error.fields["reason"] : refProblemTexts[error.problem];
       throw new CodedError("internal", `commit: ${reason}`, error.fields);

@@ -9,7 +9,7 @@ import { splitBytes } from "../split-bytes.ts";
 export function getCustomHooks(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
   return async function* (request: GetCustomHooksRequest__Output, call: CallContext): AsyncGenerator<GetCustomHooksResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const files = await deps.repositories.value.customHooks.get(name, call.signal);
+    const files = await deps.repositories().customHooks.get(name, call.signal);
     if (files.length === 0) return;
     for await (const chunk of hookArchive(files, deps.clock.now() / 1000)) for (const data of splitBytes(chunk)) yield { data };
   };

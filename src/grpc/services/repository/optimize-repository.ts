@@ -14,7 +14,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 export function optimizeRepository(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: OptimizeRepositoryRequest__Output, call: CallContext): Promise<OptimizeRepositoryResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    await deps.repositories.value.optimize(name, { all: isEager(request.strategy) }, call.signal);
+    await deps.repositories().optimize(name, { all: isEager(request.strategy) }, call.signal);
     return {};
   };
 }

@@ -11,7 +11,7 @@ export function pruneUnreachableObjects(deps: Pick<ServicesDeps, "repositories" 
     const name = targetRepository(request.repository, deps.storageNames);
     // Members may need any object of their pool.
     if (isObjectPool(name)) throw new CodedError("invalid_argument", "pruning objects for object pool");
-    await deps.repositories.value.prune(name, call.signal, call.caller);
+    await deps.repositories().prune(name, call.signal, call.caller);
     return {};
   };
 }

@@ -8,7 +8,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 export function removeRepository(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: RemoveRepositoryRequest__Output, call: CallContext): Promise<RemoveRepositoryResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    await deps.repositories.value.remove(name, call.signal, call.caller);
+    await deps.repositories().remove(name, call.signal, call.caller);
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

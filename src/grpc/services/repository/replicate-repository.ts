@@ -27,7 +27,7 @@ export function replicateRepository(deps: Deps) {
     if (!info) throw new CodedError("not_found", "invalid source repository");
     const hooks = await readHookArchive(other.customHooks(signal));
     const bundle = await other.bundle(undefined, signal);
-    const target = { repositories: deps.repositories.value, name, caller: programCallerOf(call, request.repository) };
+    const target = { repositories: deps.repositories(), name, caller: programCallerOf(call, request.repository) };
     await replicate(target, { ...info, ...contentOf(bundle), hooks }, signal);
     await copyLfsObjects(deps, { storageName: source.storageName, relativePath: source.relativePath }, name, signal);
     await new CallerConsistency(deps, call).changed(name);
@@ -37,8 +37,8 @@ export function replicateRepository(deps: Deps) {
 
 /** Copies the LFS objects of the replica's history if the source is on this node. Gitaly's API does not serve those of another server. */
 async function copyLfsObjects(deps: Deps, source: RepositoryName, target: RepositoryName, signal: AbortSignal): Promise<void> {
-  const repositories = deps.repositories.value;
+  const repositories = deps.repositories();
   if (!deps.storageNames.includes(source.storageName) || !(await repositories.exists(source, signal))) return;
   await using version = await repositories.open(target, signal);
-  await deps.lfs.value.copy(source, target, allPointers(version, signal), signal);
+  await deps.lfs().copy(source, target, allPointers(version, signal), signal);
 }

@@ -7,6 +7,6 @@ import type { ServicesDeps } from "../services-deps.ts";
 export function repositoryExists(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: RepositoryExistsRequest__Output, call: CallContext): Promise<RepositoryExistsResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    return { exists: await deps.repositories.value.exists(name, call.signal) };
+    return { exists: await deps.repositories().exists(name, call.signal) };
   };
 }

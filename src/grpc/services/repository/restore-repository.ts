@@ -14,7 +14,7 @@ export function restoreRepository(deps: Pick<ServicesDeps, "repositories" | "clo
     const sink = sinkFor(deps, "restore repository");
     const name = targetRepository(request.repository, deps.storageNames);
     checkReferenceBackend(request.referenceBackend);
-    const target = { repositories: deps.repositories.value, name, caller: programCallerOf(call, request.repository) };
+    const target = { repositories: deps.repositories(), name, caller: programCallerOf(call, request.repository) };
     const backup = { location: backupLocation(sink, request), id: request.backupId, useLatest: request.useLatest };
     await restoreBackup(target, backup, deps.logger.child({ relativePath: name.relativePath }), call.signal);
     await new CallerConsistency(deps, call).changed(name);

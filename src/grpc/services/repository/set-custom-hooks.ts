@@ -10,7 +10,7 @@ export function setCustomHooks(deps: Pick<ServicesDeps, "repositories" | "storag
   return async (requests: AsyncIterable<SetCustomHooksRequest__Output>, call: CallContext): Promise<SetCustomHooksResponse> => {
     const { first, body } = await openBody(requests, ({ data }) => data);
     const name = targetRepository(first.repository, deps.storageNames);
-    await deps.repositories.value.customHooks.set(name, await readHookArchive(body), call.signal, call.caller);
+    await deps.repositories().customHooks.set(name, await readHookArchive(body), call.signal, call.caller);
     return {};
   };
 }

@@ -14,7 +14,7 @@ export function writeRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "st
     const ref = parseRevision("ref", request.ref);
     const newRevision = parseRevision("revision", request.revision);
     const oldRevision = request.oldRevision.length === 0 ? undefined : parseRevision("old_revision", request.oldRevision);
-    const repositories = deps.repositories.value;
+    const repositories = deps.repositories();
     if (ref === "HEAD") await repositories.setHead(name, newRevision, call.signal, call.caller);
     else {
       if (!ref.startsWith("refs/")) throw new CodedError("invalid_argument", "ref has to be a full reference");

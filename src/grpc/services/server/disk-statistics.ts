@@ -8,7 +8,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 export function diskStatistics(deps: Pick<ServicesDeps, "repositories" | "standalone">) {
   return async (): Promise<DiskStatisticsResponse> => ({
     storageStatuses: await Promise.all(
-      deps.repositories.value.storages.map(async ({ name, directory }) => {
+      deps.repositories().storages.map(async ({ name, directory }) => {
         const disk = await diskOf(directory, deps.standalone).catch((cause: unknown) => {
           throw new CodedError("internal", "the disk of the storage cannot be read", { storageName: name }, { cause });
         });

@@ -2,9 +2,9 @@ import type { ServerInfoResponse } from "../../../proto/gen/gitaly/ServerInfoRes
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** ServerInfo: versions, and whether each storage is readable and writable. */
-export function serverInfo(deps: Pick<ServicesDeps, "node" | "repositories" | "storageNames" | "view" | "gitalyVersion">) {
+export function serverInfo(deps: Pick<ServicesDeps, "node" | "storageNames" | "view" | "gitalyVersion">) {
   return async (): Promise<ServerInfoResponse> => {
-    const storages = deps.repositories.ifSet?.storages ?? [];
+    const storages = deps.node.storageStatuses();
     const statuses = deps.storageNames.map((storageName) => {
       const storage = storages.find(({ name }) => name === storageName);
       return {

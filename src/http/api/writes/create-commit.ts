@@ -52,7 +52,7 @@ export const createCommit = operation({
       ...start,
       memory: request.memory,
       changes: await fileChanges(body.changes, contents),
-      conversion: { contents, lfs: deps.lfs.value, repository: request.repository },
+      conversion: { contents, lfs: deps.lfs(), repository: request.repository },
       author: toSignature(author, deps.clock),
       committer: toSignature(committer, deps.clock),
       message: Buffer.from(`${trimTrailing(textInputBytes(body, "message") ?? "", "\n")}\n`, "latin1"),

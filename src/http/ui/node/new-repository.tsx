@@ -71,7 +71,7 @@ const settleMs = 500;
 /** Creates the repository that the form names, and shows how to use it. */
 export async function createPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebResponse> {
   const { signal, baseUrl } = request;
-  const repositories = deps.repositories.value;
+  const repositories = deps.repositories();
   const form = await readForm(request);
   const path = (form.get("path") ?? "").trim();
   const name = { storageName: storageOf(form, deps.storageNames), relativePath: path };

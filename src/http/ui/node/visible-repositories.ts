@@ -35,7 +35,7 @@ export async function visibleRepositories(
   let hidesSome = false;
   const endMs = clock.monotonic() + maxSearchMs;
   do {
-    const found = await repositories.value.list({ storageName, prefix, after: last, limit: batchSize }, request.signal);
+    const found = await repositories().list({ storageName, prefix, after: last, limit: batchSize }, request.signal);
     const check = async (info: RepositoryInfo) => {
       const isVisible = await request.may("read", { storageName, relativePath: info.path, id: info.repoId }).catch((error: unknown) => {
         // A webhook may require different credentials for this repository alone.

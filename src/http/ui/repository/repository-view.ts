@@ -1,4 +1,4 @@
-import { type ByteString, CodedError, type LateInit } from "../../../base/index.ts";
+import { type ByteString, CodedError } from "../../../base/index.ts";
 import { splitRefAndPath, unambiguousName } from "../../../operations/read/index.ts";
 import { openForRead, type Repositories, type RepositoryVersion } from "../../../repository/index.ts";
 import { decodeBytes, type WebRequest } from "../../site/index.ts";
@@ -23,7 +23,7 @@ export interface RepositoryView extends AsyncDisposable {
 }
 
 interface OpenDeps {
-  readonly repositories: Pick<LateInit<Repositories>, "value">;
+  readonly repositories: () => Repositories;
   readonly storageNames: readonly string[];
 }
 

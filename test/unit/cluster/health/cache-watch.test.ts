@@ -4,6 +4,7 @@ import { NodeStatus } from "../../../../src/cluster/node-status.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { deferred } from "../../../support/base/deferred.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
+import { noJitter } from "../../../support/base/sim-random.ts";
 
 test("a full cache and a frozen disk both show in the status, and a frozen disk gets one check at a time", async () => {
   const clock = new SimClock();
@@ -12,7 +13,7 @@ test("a full cache and a frozen disk both show in the status, and a frozen disk 
   const thawed = deferred();
   let checks = 0;
   const trouble = async () => (++checks === 1 ? "no room" : checks === 2 ? "" : await thawed.promise.then(() => ""));
-  const running = new CacheWatch({ clock, status, logger: silentLogger, probe: trouble }).run(stop.signal);
+  const running = new CacheWatch({ clock, random: noJitter, status, logger: silentLogger, probe: trouble }).task.run(stop.signal);
   await clock.advance(4000);
   expect(status.cacheError).toBe("no room");
   await clock.advance(16_000);

@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { StoreWatch } from "../../../../src/cluster/health/store-watch.ts";
+import { silentLogger } from "../../../../src/observability/index.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
+import { noJitter } from "../../../support/base/sim-random.ts";
 
 let clock: SimClock;
 let stop: AbortController;
@@ -17,8 +19,8 @@ beforeEach(() => {
     await clock.sleep(3000, signal).catch(() => {});
     return isUp ? "" : "silent";
   };
-  watch = new StoreWatch({ clock, probe });
-  void watch.run(stop.signal);
+  watch = new StoreWatch({ clock, random: noJitter, logger: silentLogger, probe });
+  void watch.task.run(stop.signal);
 });
 afterEach(() => stop.abort());
 

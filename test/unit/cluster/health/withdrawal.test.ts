@@ -3,6 +3,7 @@ import { Withdrawal } from "../../../../src/cluster/health/withdrawal.ts";
 import { NodeStatus } from "../../../../src/cluster/node-status.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
+import { noJitter } from "../../../support/base/sim-random.ts";
 import { memberInfo, memberView } from "../../../support/cluster/member-view.ts";
 
 let stop = new AbortController();
@@ -33,10 +34,11 @@ function running({ warmUpMs = 0 } = {}) {
     { warmUpTimeoutMs: 60_000 },
     {
       clock,
+      random: noJitter,
       logger: silentLogger,
       status,
       views,
-      membership: { setOwner: (owner) => void changes.push([owner, Math.round((clock.monotonic() - startMs - 499) / 1000)]) },
+      membership: { setOwner: (owner) => void changes.push([owner, Math.floor((clock.monotonic() - startMs) / 1000)]) },
       ownFault: () => world.fault,
       canServe: () => world.reachesStore && (world.fault === "" || world.fault === "unreachable"),
       hasResponded: (_name, sinceMs) => world.respondedAtMs > sinceMs,
@@ -47,7 +49,7 @@ function running({ warmUpMs = 0 } = {}) {
       },
     },
   );
-  void withdrawal.run(stop.signal);
+  void withdrawal.task.run(stop.signal);
   /** Lets a fault last for some seconds; "" is health. */
   const during = async (seconds: number, fault: string) => {
     world.fault = fault;

@@ -6,7 +6,7 @@ import { type PeerResponse, type QueryPeersDeps, queryOnce, queryPeer } from "..
 import type { JoinAddress } from "../../../../src/config/index.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
-import { simRandom } from "../../../support/base/sim-random.ts";
+import { noJitter, simRandom } from "../../../support/base/sim-random.ts";
 
 const clusterId = "00112233445566778899aabbccddeeff";
 const answer: PeerResponse = {
@@ -137,6 +137,7 @@ function loopFor(targets: JoinAddress[], options: { joining?: () => void } = {})
   let refused = 0;
   const loop = new JoinLoop(targets, {
     ...deps,
+    random: noJitter,
     clusterId,
     self: "me",
     isKnown: (_target, { host }) => members.has(host),
@@ -153,7 +154,8 @@ function loopFor(targets: JoinAddress[], options: { joining?: () => void } = {})
   });
   const start = async () => {
     await loop.round(true, stop.signal);
-    loop.run(stop.signal).catch(() => {});
+    loop.noteMembers();
+    void loop.task.run(stop.signal);
   };
   return { loop, start, joined, members, inherited, refusals: () => refused };
 }
@@ -171,11 +173,12 @@ test("a node that serves joins through an address that was down at its start soo
 
 test("a node that is alone again joins through the addresses that it had reached before", async () => {
   hosts.set("a", async () => answer);
-  const { start, joined, members } = loopFor([target("a")]);
+  const { loop, start, joined, members } = loopFor([target("a")]);
   await start();
   await clock.advance(25_000);
   expect(joined).toHaveLength(1);
   members.clear();
+  loop.noteMembers();
   await clock.advance(1000);
   expect(joined).toHaveLength(2);
 });

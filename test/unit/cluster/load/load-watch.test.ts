@@ -6,6 +6,7 @@ import { NodeStatus } from "../../../../src/cluster/node-status.ts";
 import { createMetrics, type LogFields, silentLogger } from "../../../../src/observability/index.ts";
 import type { MemberInfo } from "../../../../src/routing/index.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
+import { noJitter } from "../../../support/base/sim-random.ts";
 import { memberInfo, memberView } from "../../../support/cluster/member-view.ts";
 
 const idle: LoadFigures = { processor: 0, runQueue: 0, eventLoop: 0, disk: 0, packs: 0 };
@@ -30,6 +31,7 @@ function watched(options: Partial<LoadWatchOptions> = {}, othersPercent = 20, mo
     { weight: 2, adaptsWeight: true, ...options },
     {
       clock,
+      random: noJitter,
       status,
       metrics,
       logger: { ...silentLogger, info: (message, fields) => void lines.push([message, fields]) },
@@ -40,7 +42,7 @@ function watched(options: Partial<LoadWatchOptions> = {}, othersPercent = 20, mo
     },
   );
   const stop = new AbortController();
-  const running = watch.run(stop.signal);
+  const running = watch.task.run(stop.signal);
   status.state = "ready";
   const end = async () => {
     stop.abort();

@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { type DecidedRing, firstDecided } from "../../../../src/cluster/membership/ring-settings.ts";
-import { settleRing } from "../../../../src/cluster/membership/settle-ring.ts";
+import { defaultRingTask } from "../../../../src/cluster/membership/settle-ring.ts";
+import { silentLogger } from "../../../../src/observability/index.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
+import { noJitter } from "../../../support/base/sim-random.ts";
 
 test("missing ring settings become the defaults after a minute with peers, and never while the node is alone", async () => {
   const clock = new SimClock();
@@ -13,12 +15,12 @@ test("missing ring settings become the defaults after a minute with peers, and n
       membership.ring = firstDecided(membership.ring, theirs);
     },
   };
-  const settling = settleRing({ clock, membership }, neverAborted);
+  void defaultRingTask(membership, { clock, random: noJitter, logger: silentLogger }).run(neverAborted);
   await clock.advance(120_000);
   membership.alone = false;
   await clock.advance(59_000);
   expect(membership.ring).toEqual({ replicas: 2 });
   await clock.advance(1000);
-  await settling;
+  expect(clock.pending).toBe(0);
   expect(membership.ring).toEqual({ replicas: 2, hashSeed: 0n });
 });

@@ -92,7 +92,7 @@ function cluster(size: number, { older = [] as string[] } = {}) {
       pushPull: async ({ host }) => void world.pushPulls.push(`${own.name}>${host}`),
     });
     responders.set(own.name, new ProbeResponder({ ...parts, monitor, status: { cacheError: "" } }));
-    if (!older.includes(own.name)) void monitor.run(stop.signal);
+    if (!older.includes(own.name)) void monitor.task.run(stop.signal);
     return { name: own.name, monitor, views };
   });
   const node = (index: number) => nodes[index] as (typeof nodes)[number];

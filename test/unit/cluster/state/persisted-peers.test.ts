@@ -2,9 +2,10 @@ import { existsSync, mkdirSync, mkdtempSync, rmdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { persistPeers, readPersistedPeers } from "../../../../src/cluster/state/persisted-peers.ts";
+import { persistPeersTask, readPersistedPeers } from "../../../../src/cluster/state/persisted-peers.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
+import { noJitter } from "../../../support/base/sim-random.ts";
 
 let dir: string;
 let stop: AbortController;
@@ -22,7 +23,9 @@ afterEach(() => {
 test("the file lists at most sixteen live members of one cluster, and keeps the last ones when this node is alone", async () => {
   let live: string[] = Array.from({ length: 20 }, (_, i) => `10.0.0.${i}:7946`);
   let recordFormat = 2;
-  const loop = persistPeers(dir, "c1", () => ({ gossip: live, recordFormat }), { clock, logger: silentLogger }, stop.signal);
+  const loop = persistPeersTask(dir, "c1", () => ({ gossip: live, recordFormat }), { clock, random: noJitter, logger: silentLogger }).run(
+    stop.signal,
+  );
   await clock.advance(1000);
   expect(readPersistedPeers(dir, "c1")).toMatchObject({ gossip: { length: 16 } });
   expect(readPersistedPeers(dir, "c2")).toBeUndefined();
@@ -43,7 +46,7 @@ test("a failed write is logged once, and the next change is written", async () =
   let live = ["a:1"];
   mkdirSync(join(dir, "peers.json"));
   const logger = { ...silentLogger, warn: (message: string) => void warnings.push(message) };
-  const loop = persistPeers(dir, "c1", () => ({ gossip: live, recordFormat: 3 }), { clock, logger }, stop.signal);
+  const loop = persistPeersTask(dir, "c1", () => ({ gossip: live, recordFormat: 3 }), { clock, random: noJitter, logger }).run(stop.signal);
   await clock.advance(3000);
   expect(warnings).toHaveLength(1);
   rmdirSync(join(dir, "peers.json"));
@@ -55,7 +58,9 @@ test("a failed write is logged once, and the next change is written", async () =
 });
 
 test("a node that never knew another member writes no file", async () => {
-  const loop = persistPeers(dir, "c1", () => ({ gossip: [], recordFormat: 3 }), { clock, logger: silentLogger }, stop.signal);
+  const loop = persistPeersTask(dir, "c1", () => ({ gossip: [], recordFormat: 3 }), { clock, random: noJitter, logger: silentLogger }).run(
+    stop.signal,
+  );
   await clock.advance(10_000);
   expect(existsSync(join(dir, "peers.json"))).toBe(false);
   stop.abort();

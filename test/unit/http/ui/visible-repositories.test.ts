@@ -10,7 +10,7 @@ test("a search through endless hidden repositories ends within a second", async 
   const found = await visibleRepositories(
     { signal: neverAborted, may: async (_, { relativePath }) => relativePath === "300.git" },
     { storageName: "default", prefix: "", after: "", count: 100 },
-    { repositories: { value: { list } as Repositories }, clock: { ...systemClock, monotonic: () => nowMs } },
+    { repositories: () => ({ list }) as Repositories, clock: { ...systemClock, monotonic: () => nowMs } },
   );
   expect(found).toEqual({ visible: [{ path: "300.git" }], end: "late", hidesSome: true });
   expect(nowMs).toBeLessThanOrEqual(1000);

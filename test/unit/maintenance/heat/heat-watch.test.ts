@@ -24,7 +24,7 @@ function scene(more: Partial<HeatWatchDeps> = {}) {
     ...{ clock, random: simRandom(1), logger: silentLogger, metrics: noMetrics },
     ...more,
   };
-  const running = new HeatWatch({ hotReads: 8, maxReplicas: 8 }, deps).run(stop.signal);
+  const running = new HeatWatch({ hotReads: 8, maxReplicas: 8 }, deps).task?.run(stop.signal);
   const end = async () => {
     stop.abort(new Error("stop"));
     await running;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
-import { maintainStore } from "../../../../src/server/clustered/maintain-store.ts";
+import { storeMaintenanceTasks } from "../../../../src/server/clustered/maintain-store.ts";
 import { defaultManagedStoreOptions, ManagedStore } from "../../../../src/storage/managed/managed-store.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
 import { simRandom } from "../../../support/base/sim-random.ts";
@@ -25,7 +25,7 @@ async function setUp() {
   );
   const storage = provenStorage(store, {}, deps);
   const stop = new AbortController();
-  const tending = maintainStore({ ...deps, store, storage }, stop.signal);
+  const tending = Promise.all(storeMaintenanceTasks({ ...deps, store, storage }).map((task) => task.run(stop.signal)));
   return {
     clock,
     scene,

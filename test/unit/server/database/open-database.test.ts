@@ -1,55 +1,39 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { LateInit } from "../../../../src/base/index.ts";
+import { neverAborted } from "../../../../src/base/index.ts";
 import { loadConfig } from "../../../../src/config/index.ts";
-import type { LoadBalancer } from "../../../../src/db/index.ts";
 import { createMetrics, silentLogger } from "../../../../src/observability/index.ts";
-import { CloseStack } from "../../../../src/server/close-stack.ts";
-import { openDatabase } from "../../../../src/server/database/open-database.ts";
+import { NodeDatabase } from "../../../../src/server/database/open-database.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
 import { simRandom } from "../../../support/base/sim-random.ts";
 import { tempDir } from "../../../support/base/temp-dir.ts";
+import { until } from "../../../support/base/until.ts";
 import { configInput } from "../../../support/config/config-input.ts";
 
-test("a node tries again to open its embedded database, and reports each failure, until it stops", async () => {
+const settings = { ...loadConfig(configInput()).database, clusterId: "ab", liveNodes: () => 1 };
+
+test("a node tries again to open its embedded database, and reports why it fails", async () => {
   await using dir = await tempDir();
   const file = join(dir.path, "file");
   writeFileSync(file, "");
   const clock = new SimClock();
-  const stop = new AbortController();
-  let failed = () => {};
-  let failures = 0;
-  const logger = {
-    ...silentLogger,
-    error: () => {
-      failures++;
-      failed();
-    },
-  };
-  const metrics = createMetrics();
-  const database = new LateInit<LoadBalancer>();
-  const deps = {
-    clock,
-    random: simRandom(1),
-    logger,
-    metrics,
-    closing: new CloseStack(logger),
-    database,
-    settings: { ...loadConfig(configInput()).database, clusterId: "ab", liveNodes: () => 1 },
-  };
-  const nextFailure = () => new Promise<void>((resolve) => (failed = resolve));
-  let failure = nextFailure();
-  const opening = openDatabase({ kind: "embedded", directory: join(file, "below") }, deps, stop.signal);
-  expect(database.reason).toBe("the database is starting");
-  for (let i = 1; i <= 3; i++) {
-    await failure;
-    expect(failures).toBeGreaterThanOrEqual(i);
-    expect(database.ifSet).toBeUndefined();
-    expect(database.reason).toContain("database.url");
-    failure = nextFailure();
-    await clock.advance(10_000);
+  const errors: string[] = [];
+  const logger = { ...silentLogger, child: () => logger, error: (message: string) => void errors.push(message) };
+  await using database = new NodeDatabase({ clock, random: simRandom(1), logger, metrics: createMetrics() });
+  const task = database.openTask({ kind: "embedded", directory: join(file, "below") }, settings);
+  void task?.run(neverAborted);
+  expect(database.problem).toBe("the database is starting");
+  for (let count = 1; count <= 3; count++) {
+    await until("the attempt has failed", () => task?.failure?.count === count);
+    expect([database.balancer, database.problem]).toEqual([undefined, expect.stringContaining("database.url")]);
+    if (count < 3) await clock.advance(count * 1000);
   }
-  stop.abort(new Error("stopped"));
-  await opening;
+  expect(errors).toEqual(["the node serves without a database: listings fail, everything else works"]);
+});
+
+test("a node that knows no database has no task for it, and names the key to set", async () => {
+  await using database = new NodeDatabase({ clock: new SimClock(), random: simRandom(1), logger: silentLogger, metrics: createMetrics() });
+  expect(database.openTask({ kind: "none" }, settings)).toBeUndefined();
+  expect(database.problem).toContain("set database.url");
 });

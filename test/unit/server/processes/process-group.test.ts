@@ -50,7 +50,13 @@ function setUp(readyFile?: string) {
     return process;
   };
   const options = { processes: 3, readyFile, drainTimeoutMs: 60_000 };
-  const group = new ProcessGroup(first.server, options, { clock, random: simRandom(1), logger: silentLogger, start });
+  const group = new ProcessGroup(first.server, options, {
+    clock,
+    random: simRandom(1),
+    logger: silentLogger,
+    start,
+    status: { childrenDrained: false },
+  });
   const orders = () => [...started.values()].map((process) => process.orders.join());
   return { clock, first, started, group, orders };
 }

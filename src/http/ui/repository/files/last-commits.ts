@@ -1,13 +1,15 @@
-import { type ByteString, type Clock, type LateInit, sharedAbortController, startDeadline } from "../../../../base/index.ts";
+import { type ByteString, type Clock, sharedAbortController, startDeadline } from "../../../../base/index.ts";
 import type { Logger } from "../../../../observability/index.ts";
 import { cacheKeyOf, LastCommitsCache, readCommits, readMailmap, toCommit } from "../../../../operations/read/index.ts";
 import type { Repositories, RepositoryVersion } from "../../../../repository/index.ts";
+import type { MonitorDeps } from "../../../../tasks/index.ts";
+import { TaskTracker } from "../../../../tasks/index.ts";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
 import { type FormattedCommit, formatCommit } from "../history/formatted-commit.ts";
 import type { RepositoryView } from "../repository-view.ts";
 
-export interface LastCommitsDeps {
-  readonly repositories: Pick<LateInit<Repositories>, "value">;
+export interface LastCommitsDeps extends MonitorDeps {
+  readonly repositories: () => Repositories;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -29,9 +31,11 @@ export class LastCommits implements AsyncDisposable {
   readonly #cache = new LastCommitsCache();
   readonly #closing = sharedAbortController();
   readonly #searches = new Map<string, Promise<void>>();
+  readonly #running: TaskTracker;
 
   constructor(deps: LastCommitsDeps) {
     this.#deps = deps;
+    this.#running = new TaskTracker("last_commits_search", deps);
   }
 
   /** The commits by the names of the entries. Undefined if they are not known yet. */
@@ -79,7 +83,7 @@ export class LastCommits implements AsyncDisposable {
     const search = async () => {
       using deadline = startDeadline(this.#deps.clock, searchTimeoutMs, this.#closing.signal);
       // The page's own version is closed as soon as the page is sent.
-      await using version = await this.#deps.repositories.value.open(repository, deadline.signal);
+      await using version = await this.#deps.repositories().open(repository, deadline.signal);
       await this.#find(version, location, names, deadline.signal);
     };
     const running = search()
@@ -87,6 +91,6 @@ export class LastCommits implements AsyncDisposable {
         this.#deps.logger.debug("a search for last commits ended early", { error, relativePath: repository.relativePath }),
       )
       .finally(() => this.#searches.delete(key));
-    this.#searches.set(key, running);
+    this.#searches.set(key, this.#running.track(running));
   }
 }

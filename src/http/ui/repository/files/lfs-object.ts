@@ -18,10 +18,12 @@ export async function openLfsObject(
   { lfs }: PagesDeps,
   signal: AbortSignal,
 ): Promise<Content | undefined> {
-  const stored = await lfs.value.open(repository, oid, signal).catch((error: unknown) => {
-    if (!CodedError.is(error, "not_found")) throw error;
-    return undefined;
-  });
+  const stored = await lfs()
+    .open(repository, oid, signal)
+    .catch((error: unknown) => {
+      if (!CodedError.is(error, "not_found")) throw error;
+      return undefined;
+    });
   if (!stored) return undefined;
   return {
     oid,

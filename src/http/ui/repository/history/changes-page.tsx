@@ -21,7 +21,7 @@ export async function changesPage(request: WebRequest, _rest: string, deps: Page
   const repository = repositoryOf(request, deps);
   await using version = await openForRead(deps, repository, request);
   const { clock, repositories } = deps;
-  const { generations } = repositories.value;
+  const { generations } = repositories();
   const title = `Changes · ${repository.relativePath}`;
   if (!generations) {
     const message = "Push history is not recorded in standalone mode. It requires an object store.";

@@ -24,7 +24,7 @@ function dialing() {
     status: { cacheError: "" },
   });
   const ask = (given: typeof endpoints | null) => dialBack(fixture.deps)({ endpoints: given }, { signal: neverAborted });
-  return { ask, start: () => fixture.probes.set(responder) };
+  return { ask, start: () => Object.assign(fixture, { probes: responder }) };
 }
 
 test("a node reports each path to the caller, once it gossips", async () => {

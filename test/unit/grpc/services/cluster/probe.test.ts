@@ -6,6 +6,6 @@ test("a node says its name at once, and whether it can serve once it gossips", a
   const fixture = new ServicesFixture();
   const request = { caller: null, clusterId: "", storeReached: false, suspects: [] };
   expect(await probe(fixture.deps)(request)).toEqual({ node: "n1" });
-  fixture.probes.set({ probe: () => ({ storeFailing: true }), dialBack: async () => ({}) });
+  fixture.probes = { probe: () => ({ storeFailing: true }), dialBack: async () => ({}) };
   expect(await probe(fixture.deps)(request)).toEqual({ node: "n1", storeFailing: true });
 });

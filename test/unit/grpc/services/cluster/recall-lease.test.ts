@@ -7,10 +7,11 @@ test("a node confirms the recall of its own lease only, and then probes the stor
   const scene = new LeaseScene();
   const holder = scene.start();
   await scene.create(holder);
-  const { deps } = new ServicesFixture();
+  const fixture = new ServicesFixture();
+  const { deps } = fixture;
   const request = { leaseId: holder.leases.lease?.id ?? "", relativePath: "a", generation: "1" };
   expect(await recallLease(deps)(request)).toEqual({ confirmed: false });
-  deps.leases.set(holder.leases);
+  fixture.leases = holder.leases;
   expect(await recallLease(deps)({ ...request, leaseId: "0".repeat(32) })).toEqual({ confirmed: false });
   expect(await scene.read(holder)).toBe("1 from memory");
   expect(await recallLease(deps)(request)).toEqual({ confirmed: true });

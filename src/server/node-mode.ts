@@ -1,10 +1,36 @@
 import type { Placement } from "../base/index.ts";
 import type { NodeState } from "../cluster/index.ts";
+import type { LoadBalancer } from "../db/index.ts";
+import type { LeaseHolder, PeerProbes } from "../grpc/services/index.ts";
+import type { LfsService } from "../lfs/index.ts";
+import type { Warmer } from "../maintenance/index.ts";
+import type { TokenRevocations } from "../policy/auth/index.ts";
 import type { BootstrapResponse } from "../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
-import type { RepositoryCheck } from "../repository/index.ts";
+import type { Repositories, RepositoryCheck } from "../repository/index.ts";
+import type { PublicObjects } from "../storage/index.ts";
+import type { Advertisement } from "./listeners/advertisement.ts";
+
+/** Where a node has its repositories: in a cluster's object store, or on its own disks. The node listens before the mode has started. */
+export interface NodeMode {
+  /** Undefined until the node gossips. */
+  readonly probes?: PeerProbes | undefined;
+  /** The result of `start`; undefined until then. */
+  readonly presence: NodePresence | undefined;
+  start(signal: AbortSignal, advertisement: Advertisement): Promise<NodePresence>;
+}
 
 /** The part of a started node that differs between clustered and standalone mode. */
 export interface NodePresence {
+  readonly repositories: Repositories;
+  readonly lfs: LfsService;
+  /** Why a standalone node cannot serve anything; "" when it can. */
+  readonly storageError: string;
+  /** A standalone node has none of these five. */
+  readonly revocations?: TokenRevocations;
+  readonly leases?: LeaseHolder;
+  readonly warmer?: Warmer;
+  readonly publicObjects?: PublicObjects | undefined;
+  readonly database?: LoadBalancer | undefined;
   /** "" for a node that is not in a cluster. */
   readonly clusterId: string;
   /** HOST:PORT; "" for a node that does not gossip. */
@@ -21,8 +47,8 @@ export interface NodePresence {
   readonly cacheBytes: number;
   /** The status checks of the node's background work. */
   readonly checks: readonly RepositoryCheck[];
-  /** Tasks that run until the start signal aborts. If one rejects, the node cannot continue. */
-  readonly background: readonly Promise<unknown>[];
+  /** Runs the background work until `signal` aborts, and resolves when all of it has ended. */
+  runTasks(signal: AbortSignal): Promise<void>;
   /** The placement of a repository, as far as this node knows. */
   placementOf(relativePath: string): Placement;
   /** What a joining node needs to know. */

@@ -1,0 +1,134 @@
+import { availableParallelism } from "node:os";
+import type { Catalog, CatalogDatabase } from "../../catalog/index.ts";
+import {
+  copyHolders,
+  databaseConflict,
+  livenessOf,
+  meteredReads,
+  nodesWithoutRelay,
+  openStandbyNotifier,
+  type PeerCredentials,
+  purgeOtherCaches,
+  RevokedTokens,
+  reportWrite,
+  Takeover,
+} from "../../cluster/index.ts";
+import type { Config } from "../../config/index.ts";
+import { type LfsService, poolLfsStores } from "../../lfs/index.ts";
+import { Compactor, ReadMeter } from "../../maintenance/index.ts";
+import { ClusteredHousekeeping, ClusteredRepositories, LinkedPacks, SharedFetches } from "../../repository/index.ts";
+import { ownersOf } from "../../routing/index.ts";
+import { openPublicObjects, type PublicObjects } from "../../storage/index.ts";
+import { dispose, disposeAsync } from "../close-stack.ts";
+import type { NodeParts } from "../node-parts.ts";
+import { openHooks, storedHooksDir } from "../open-hooks.ts";
+import { openLfsService } from "../open-lfs.ts";
+import type { StartedGossip } from "./enter-gossip.ts";
+import type { OpenedStorage, StorageEvents } from "./open-storage.ts";
+
+interface OpenRepositoriesDeps {
+  readonly credentials: PeerCredentials;
+  readonly database: CatalogDatabase;
+  readonly catalog: Catalog;
+  readonly stored: OpenedStorage;
+  readonly gossip: StartedGossip;
+  readonly events: StorageEvents;
+}
+
+/** What a member of a cluster serves, and what keeps that warm and compact. The node closes them. */
+export interface OpenedRepositories {
+  readonly repositories: ClusteredRepositories;
+  readonly lfs: LfsService;
+  /** Undefined if clients get all objects from the node. */
+  readonly publicObjects: PublicObjects | undefined;
+  readonly revokedTokens: RevokedTokens;
+  readonly takeover: Takeover;
+  readonly compactor: Compactor;
+  readonly meter: ReadMeter;
+}
+
+/** Errors: `bad_config`. */
+export async function openRepositories(
+  config: Config,
+  parts: NodeParts,
+  { credentials, database, catalog, stored, gossip, events }: OpenRepositoriesDeps,
+  signal: AbortSignal,
+): Promise<OpenedRepositories> {
+  const { clock, random, logger, metrics, tracer, tasks, closing, dataDir, name, git, views } = parts;
+  const { store, storage, cache, cacheDir, originId } = stored;
+  const { membership, recordFormat } = gossip;
+  const { storageName, heat } = config.cluster;
+  /** This node's rank among the owners of a repository. */
+  const rankOf = (relativePath: string) => {
+    const owners = ownersOf(views.current.ring, { storageName, relativePath }, catalog.placementOf(relativePath));
+    const rank = owners.findIndex((owner) => owner.name === name);
+    return rank < 0 ? undefined : rank;
+  };
+
+  const revokedTokens = new RevokedTokens(
+    { acceptsTokens: config.httpAccess.tokenKeys.length > 0, maxRecordFormat: config.storage.maxRecordFormat },
+    { clock, random, logger, tasks, store, recordFormat, view: () => views.current },
+  );
+  await revokedTokens.refresh(signal);
+
+  const takeover = new Takeover({ ...config, storageName }, { node: parts, database, cache, catalog, store, membership });
+  const standbys = openStandbyNotifier({ node: parts, catalog, calls: { ...credentials, storageName } });
+  closing.use("standbys", standbys, disposeAsync);
+  const meter = new ReadMeter({ clock });
+  const linkedPacks = new LinkedPacks();
+  const housekeeping = new ClusteredHousekeeping({ logger, storage, cache, git, linkedPacks });
+  const fetches = new SharedFetches({ maxDiskBytes: config.cache.maxAnswerBytes }, { clock, logger, metrics, cache, git });
+  closing.use("shared fetches", fetches, dispose);
+  const { publicUrl, onOutage } = config.objectStorage;
+  const publicObjects = publicUrl === undefined ? undefined : openPublicObjects(publicUrl, { clock, random, store });
+
+  const repositories = new ClusteredRepositories(
+    { storageName, clusterId: originId, cacheDir, onOutage },
+    {
+      clock,
+      random,
+      logger,
+      tracer,
+      tasks,
+      store,
+      storage,
+      cache,
+      git,
+      catalog,
+      fetches,
+      linkedPacks,
+      publicObjects,
+      pushRestrictions: config.git.pushRestrictions,
+      hooks: await openHooks(config, { clock, logger, tracer, git }),
+      storedHooksDir: await storedHooksDir(config, dataDir),
+      cluster: {
+        self: name,
+        nodes: () => livenessOf(views.current),
+        isMine: (path) => rankOf(path) === 0,
+        withoutRelay: () => nodesWithoutRelay(views.current),
+      },
+      catalogConflict: () => databaseConflict(views.current),
+      peers: () => copyHolders(views.current, storageName, credentials),
+      purgeOtherCaches: (path, limited) => purgeOtherCaches(path, views.current, credentials, limited),
+      prune: (path, limited, which) => housekeeping.prune(path, limited, which),
+      optimize: (path, options, limited) => housekeeping.optimize(path, options, limited),
+      onRead: meteredReads(heat, meter),
+      onUsed: (generation) => {
+        housekeeping.used(generation);
+        takeover.recordUse(generation.path);
+      },
+    },
+  );
+  closing.use("repositories", repositories, disposeAsync);
+  events.on("written", (generation, previous) => {
+    if (generation.sameAs === undefined) reportWrite(standbys, generation, previous);
+    else repositories.noteLeaseRecord(generation);
+  });
+
+  const maxRunning = config.storage.compactions ?? Math.max(1, Math.floor(availableParallelism() / 4));
+  const isBusy = () => git.running >= availableParallelism();
+  const compactor = new Compactor({ maxRunning }, { clock, random, logger, metrics, tasks, housekeeping, rankOf, isBusy });
+  closing.use("compaction", compactor, disposeAsync);
+  const lfs = openLfsService(config, poolLfsStores({ direct: config.lfs.signedUrls }, { clock, random, storage, store }), parts);
+  return { repositories, lfs, publicObjects, revokedTokens, takeover, compactor, meter };
+}

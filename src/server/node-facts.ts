@@ -1,0 +1,74 @@
+import { packageVersion } from "../base/index.ts";
+import type { NodeStatus } from "../cluster/index.ts";
+import type { DrainProgress, NodeCheck, NodeFacts } from "../grpc/services/index.ts";
+import { storageUrl } from "../http/server/index.ts";
+import type { DiskWatch } from "./disk-watch.ts";
+import type { NodeMode } from "./node-mode.ts";
+import type { NodeParts } from "./node-parts.ts";
+
+/** What a node reports about its listeners. */
+export interface ListenerFacts {
+  /** The base URL for git; "" until the node listens for HTTP. */
+  readonly httpUrl: string;
+  /** gRPC calls and HTTP requests in flight. */
+  readonly runningCalls: number;
+}
+
+interface NodeFactsDeps {
+  readonly mode: NodeMode;
+  readonly standalone: boolean;
+  readonly storageNames: readonly string[];
+  readonly disks: DiskWatch;
+  readonly listeners: () => ListenerFacts;
+}
+
+/** What the services report about the node itself. */
+export function nodeFacts({ name, git, clock, status, tasks }: NodeParts, deps: NodeFactsDeps): NodeFacts {
+  const { mode, standalone, storageNames, disks, listeners } = deps;
+  return {
+    name,
+    version: packageVersion,
+    gitVersion: git.version,
+    startedAtMs: clock.monotonic(),
+    clusterId: () => mode.presence?.clusterId ?? "",
+    locations: () => mode.presence?.locations ?? { objectStorage: "", database: "" },
+    storages: () => {
+      const { httpUrl } = listeners();
+      return storageNames.map((storage, index) => ({ name: storage, httpUrl: index === 0 ? httpUrl : storageUrl(httpUrl, storage) }));
+    },
+    storageStatuses: () => mode.presence?.repositories.storages ?? [],
+    cacheBytes: () => mode.presence?.cacheBytes ?? 0,
+    disks: () => disks.disks,
+    drainProgress: () => (status.state === "draining" ? drainProgress(status, listeners()) : undefined),
+    state: () => ({
+      state: status.state,
+      checks: [
+        ...(status.state === "warming" ? [{ name: "start", ok: false, message: status.waitingFor }] : []),
+        ...(standalone ? [] : [{ name: "cache", ok: status.cacheError === "", message: status.cacheError }]),
+        ...failed("catalog", status.catalogError),
+        ...failed("ring", status.withdrawal && `withdrawn: ${status.withdrawal}`),
+        ...(mode.presence?.checks ?? []),
+        ...failed("storages", mode.presence?.storageError ?? ""),
+      ],
+    }),
+    diagnostics: () => [...(mode.presence?.repositories.checks ?? []), ...failed("background_tasks", tasks.problems.join(" | "))],
+  };
+}
+
+/** Why the node is not ready, in a few words; "" when it is. */
+export function notReadyReason(status: NodeStatus, { presence }: NodeMode): string {
+  return status.notReadyReason || (presence?.storageError ?? "");
+}
+
+/** The drain is done once no call is running. */
+export function drainProgress(
+  { drainStep: step = "hand_over", unconfirmedPeers }: NodeStatus,
+  { runningCalls }: ListenerFacts,
+): DrainProgress {
+  return { step: step === "finish_calls" && runningCalls === 0 ? "done" : step, runningCalls, unconfirmedPeers };
+}
+
+/** A check that is listed only while it fails. */
+function failed(name: string, message: string): readonly NodeCheck[] {
+  return message === "" ? [] : [{ name, ok: false, message }];
+}

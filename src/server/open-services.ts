@@ -1,0 +1,102 @@
+import { join } from "node:path";
+import { CodedError, defaultPlacement } from "../base/index.ts";
+import type { Config } from "../config/index.ts";
+import { defaultGitOptions } from "../git/index.ts";
+import { type DrainProgress, nodeStarting, type ServicesDeps } from "../grpc/services/index.ts";
+import type { LfsService } from "../lfs/index.ts";
+import { type HttpAccess, RepositoryTokens } from "../policy/auth/index.ts";
+import { CallLimits } from "../policy/limits/index.ts";
+import { createGitSessions, createSmartHttp } from "../repository/index.ts";
+import { disposeAsync } from "./close-stack.ts";
+import { DiskWatch, disksOf } from "./disk-watch.ts";
+import { openHttpAccess } from "./listeners/http-access.ts";
+import { drainProgress, type ListenerFacts, nodeFacts } from "./node-facts.ts";
+import type { NodeMode, NodePresence } from "./node-mode.ts";
+import type { NodeParts } from "./node-parts.ts";
+import { openBackupSink } from "./open-backup-sink.ts";
+import { lfsObjectFinder } from "./open-lfs.ts";
+import { storageClient } from "./storage-client.ts";
+
+/** What the handlers of both listeners use. */
+export interface NodeServices extends ServicesDeps {
+  readonly lfs: () => LfsService;
+  readonly limits: CallLimits;
+  readonly httpAccess: HttpAccess;
+}
+
+/** Opens what requests need. They reach the repositories through `mode`, once it has started. Errors: `bad_config`. */
+export async function openServices(
+  config: Config,
+  parts: NodeParts,
+  mode: NodeMode,
+  listeners: () => ListenerFacts,
+): Promise<NodeServices> {
+  const { clock, random, logger, metrics, tasks, memory, closing, dataDir, git, tls, audit, status, views } = parts;
+  const started = (): NodePresence => mode.presence ?? refuseWhileStarting();
+  const repositories = () => started().repositories;
+  const lfs = () => started().lfs;
+  const standalone = config.storages.length > 0;
+  const storageNames = standalone ? config.storages.map((storage) => storage.name) : [config.cluster.storageName];
+
+  const limits = new CallLimits(config.limits, { clock, metrics });
+  const revocations = () => (standalone ? undefined : started().revocations) ?? refuseTokens();
+  const tokens = new RepositoryTokens(config.httpAccess.tokenKeys, { clock, random, revocations });
+  const httpAccess = await openHttpAccess(config, { clock, random, logger, tokens });
+  const cacheBytes = () => mode.presence?.cacheBytes ?? 0;
+  const disks = new DiskWatch(disksOf(config, dataDir), { clock, random, logger, metrics, tasks, cacheBytes });
+  closing.use("disk watch", disks, disposeAsync);
+  const { maxPackBytes = defaultGitOptions.maxPackBytes } = config.git;
+  const progress = (): DrainProgress => {
+    const own = drainProgress(status, listeners());
+    return own.step === "done" && config.processes > 1 && !status.childrenDrained ? { ...own, step: "finish_calls" } : own;
+  };
+
+  return {
+    clock,
+    logger,
+    memory,
+    audit,
+    limits,
+    tokens,
+    httpAccess,
+    requiresHttpAuth: () => httpAccess.requiresAuth,
+    standalone,
+    storageNames,
+    gitalyVersion: config.gitlab?.gitalyVersion,
+
+    repositories,
+    lfs,
+    openLfsObject: await lfsObjectFinder(config, lfs, clock),
+    smartHttp: createSmartHttp(repositories, { limits }),
+    sessions: createGitSessions(repositories, { clock, limits }),
+    signer: git.signer,
+    openStorage: (remote) => storageClient(remote, { tls: tls.forCalls, maxBytes: maxPackBytes }),
+    openRemote: (remote, base, signal) => git.openRemote(remote, base, signal),
+    filterHistory: (view, filter, signal) => git.filterHistory(view, filter, signal),
+    backupSink: await openBackupSink(config.backup?.goCloudUrl, join(dataDir, "git"), { clock, random, logger, closing }),
+
+    view: () => views.current,
+    routingView: (protocol) => views.routing(protocol),
+    onViewChange: (listener) => views.onChange(listener),
+    placementOf: (path) => mode.presence?.placementOf(path) ?? defaultPlacement,
+    probes: () => mode.probes,
+    leases: () => mode.presence?.leases,
+    warm: (paths, signal, options) => (started().warmer ?? refuseWhileStarting()).warm(paths, signal, options),
+    bootstrap: (storeProbe, signal) => mode.presence?.bootstrap(storeProbe, signal),
+    database: () => mode.presence?.database,
+
+    node: nodeFacts(parts, { mode, standalone, storageNames, disks, listeners }),
+    drain: () => {
+      status.drainRequested.resolve();
+      return progress;
+    },
+  };
+}
+
+function refuseWhileStarting(): never {
+  throw nodeStarting();
+}
+
+function refuseTokens(): never {
+  throw new CodedError("failed_precondition", "repository tokens are not available in standalone mode");
+}

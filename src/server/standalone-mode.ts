@@ -1,0 +1,66 @@
+import { defaultPlacement } from "../base/index.ts";
+import type { Config } from "../config/index.ts";
+import { standaloneLfsStores } from "../lfs/index.ts";
+import { AuditedRepositories, StandaloneRepositories } from "../repository/index.ts";
+import { disposeAsync } from "./close-stack.ts";
+import type { NodeMode, NodePresence } from "./node-mode.ts";
+import type { NodeParts } from "./node-parts.ts";
+import { openHooks } from "./open-hooks.ts";
+import { openLfsService } from "./open-lfs.ts";
+
+/** A node that serves directories on its own disks. It has no object store, cache, gossip or database. */
+export class StandaloneMode implements NodeMode {
+  readonly #config: Config;
+  readonly #parts: NodeParts;
+  #presence: NodePresence | undefined;
+
+  constructor(config: Config, parts: NodeParts) {
+    this.#config = config;
+    this.#parts = parts;
+  }
+
+  get presence(): NodePresence | undefined {
+    return this.#presence;
+  }
+
+  /** Opens the storages. Errors: `bad_config`, the signal's reason. */
+  async start(signal: AbortSignal): Promise<NodePresence> {
+    this.#presence = await openStorages(this.#config, this.#parts, signal);
+    return this.#presence;
+  }
+}
+
+async function openStorages(config: Config, parts: NodeParts, signal: AbortSignal): Promise<NodePresence> {
+  const { clock, random, logger, tracer, tasks, closing, git, status, audit } = parts;
+  status.waitingFor = "the storages";
+  const hooks = await openHooks(config, { git, clock, logger, tracer });
+  const { pushRestrictions } = config.git;
+  const deps = { git, clock, random, logger, tasks, hooks, pushRestrictions };
+  const repositories = closing.use("repositories", new StandaloneRepositories({ storages: config.storages }, deps), disposeAsync);
+  await repositories.prepare(signal);
+  const openLfsStore = standaloneLfsStores({ clock, random, locate: (name, toWrite) => repositories.locate(name, toWrite) });
+  return {
+    repositories: audit ? new AuditedRepositories(repositories, audit) : repositories,
+    lfs: openLfsService(config, openLfsStore, parts),
+    get storageError() {
+      return repositories.storages.some(({ readable }) => readable) ? "" : "no storage can be read";
+    },
+    clusterId: "",
+    gossipAddress: "",
+    gossipPort: undefined,
+    locations: { objectStorage: "", database: "" },
+    alone: true,
+    cacheBytes: 0,
+    checks: [],
+    membershipProblems: [],
+    placementOf: () => defaultPlacement,
+    bootstrap: () => undefined,
+    runTasks: async () => {},
+    whenWarm: async () => {},
+    handOver: async () => {},
+    confirmDrain: async () => [],
+    announce: () => {},
+    leave: async () => {},
+    destroy: async () => {},
+  };
+}
