@@ -2,16 +2,18 @@ import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { packageRoot } from "../src/base/index.ts";
 import { FileReporter, ProgressReporter } from "./support/project/reporter.ts";
+import { useFreshSeed } from "./support/project/soak.ts";
 import { projectFiles } from "./support/project/source-files.ts";
 
 /**
  * The modes:
  * - "short" (`npm test`): the projects in `alwaysWhole`, and of the others the `.smoke.test.ts` files;
  * - "rest": what "short" leaves out;
- * - "soak": the projects in `soakOnly`, and every file that imports `sized`, at its full size;
- * - "network": the files that depend most on Node's sockets, TLS, HTTP and HTTP/2, which CI repeats on the newest Node.
+ * - "soak": the projects in `soakOnly`, and every file that has a size or a seed, at its full size and with a fresh seed;
+ * - "network": the files that depend most on Node's sockets, TLS, HTTP and HTTP/2, which CI repeats on newer versions of Node.
  * Without a mode, any file can be run by name.
  */
 const alwaysWhole = ["unit", "compliance"];
@@ -32,10 +34,10 @@ const networkFiles: Readonly<Record<string, readonly string[]>> = {
   e2e: ["cluster.smoke"],
 };
 
-function sizedFilesOf(name: string): string[] {
+function sizedOrSeededFilesOf(name: string): string[] {
   return projectFiles
     .filter((path) => path.startsWith(`test/${name}/`) && path.endsWith(".test.ts"))
-    .filter((path) => /^import \{.*\bsized\b.*\/soak\.ts";$/m.test(readFileSync(join(packageRoot, path), "utf8")));
+    .filter((path) => / from "(fast-check|.*\/project\/soak\.ts)";$/m.test(readFileSync(join(packageRoot, path), "utf8")));
 }
 
 function filesOf(name: string, mode: string): { readonly include: string[]; readonly exclude: string[] } {
@@ -49,11 +51,19 @@ function filesOf(name: string, mode: string): { readonly include: string[]; read
     case "rest":
       return { include: soakOnly.includes(name) ? [] : [all], exclude: [...exclude, short] };
     case "soak":
-      return { include: soakOnly.includes(name) ? [all] : sizedFilesOf(name), exclude };
+      return { include: soakOnly.includes(name) ? [all] : sizedOrSeededFilesOf(name), exclude };
     case "network":
       return { include: (networkFiles[name] ?? []).map((files) => `test/${name}/${files}.test.ts`), exclude };
     default:
       return { include: [all], exclude };
+  }
+}
+
+/** Runs the projects in the order of the configuration, where the runner would sort them by name. */
+class ProjectOrder extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const position = ({ project }: TestSpecification) => this.ctx.projects.indexOf(project);
+    return (await super.sort(files)).sort((a, b) => position(a) - position(b));
   }
 }
 
@@ -68,10 +78,14 @@ interface ProjectOptions {
 }
 
 export default defineConfig(({ mode }) => {
+  if (mode === "soak") useFreshSeed();
   const project = (name: string, { timeoutMs, setup, alone, concurrency = 5 }: ProjectOptions) => ({
     test: {
       name,
+      // The mode is part of the module cache's key, and all modes compile the sources alike.
+      mode: "test",
       ...filesOf(name, mode),
+      setupFiles: "test/support/project/file-setup.ts",
       ...(setup === undefined ? {} : { globalSetup: setup }),
       env: mode === "soak" ? { TEST_SOAK: "1" } : {},
       testTimeout: timeoutMs,
@@ -95,19 +109,22 @@ export default defineConfig(({ mode }) => {
       // Tests that start processes wait a good part of their time, so one more worker keeps the cores busy.
       maxWorkers: availableParallelism() + (mode === "rest" ? 1 : 0),
       globalSetup: "test/support/project/shared-fixtures.ts",
+      sequence: { sequencer: ProjectOrder },
+      // Projects with long files come first, so that no worker idles at the end.
       projects: [
-        project("unit", { timeoutMs: 60_000 }),
-        project("compliance", { timeoutMs: 60_000 }),
-        project("compliance/gitaly", { timeoutMs: 60_000, setup: "test/support/grpc/gitaly-nodes.ts" }),
-        project("sim", { timeoutMs: 120_000 }),
-        project("fuzz", { timeoutMs: 60_000 }),
-        project("integration", { timeoutMs: 120_000 }),
+        project("bench", { timeoutMs: 120_000 }),
         project("interop", { timeoutMs: 300_000 }),
+        project("e2e", { timeoutMs: 180_000 }),
+        // CI runs it at a low priority. Its tests use virtual time, so the timeout only ends a hang.
+        project("sim", { timeoutMs: 600_000 }),
+        project("integration", { timeoutMs: 120_000 }),
+        project("compliance", { timeoutMs: 60_000 }),
+        project("fuzz", { timeoutMs: 60_000 }),
+        project("compliance/gitaly", { timeoutMs: 60_000, setup: "test/support/grpc/gitaly-nodes.ts" }),
+        project("unit", { timeoutMs: 60_000 }),
         // Its files mostly wait for timers, so they run together.
         project("interop/gossip", { timeoutMs: 300_000, alone: { order: 1, workers: 3 } }),
         project("interop/hosts", { timeoutMs: 300_000, alone: { order: 2, workers: 1 }, concurrency: 3 }),
-        project("bench", { timeoutMs: 120_000 }),
-        project("e2e", { timeoutMs: 180_000 }),
         project("soak", { timeoutMs: 1_800_000, alone: { order: 3, workers: 1 } }),
       ],
     },

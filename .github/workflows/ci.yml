@@ -39,6 +39,5 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
       - if: github.event_name != 'schedule' && !inputs.soak
         run: .ci/run
-      # The seed changes every night, even if the commit does not.
       - if: github.event_name == 'schedule' || inputs.soak
-        run: TEST_SEED=$((GITHUB_RUN_NUMBER * 1000)) .ci/run soak
+        run: .ci/run soak
