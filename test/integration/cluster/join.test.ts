@@ -1,5 +1,6 @@
+import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
+import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeEach, expect, test, vi } from "vitest";
@@ -13,6 +14,7 @@ import { HeldClock } from "../../support/base/held-clock.ts";
 import { until } from "../../support/base/until.ts";
 import { reserveAddress, reserveHost } from "../../support/network/reserved-port.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { type S3Fault, startS3Front } from "../../support/storage/s3-front.ts";
 
 let nodes: ServerFixture;
@@ -97,15 +99,54 @@ test("nodes that start at the same moment get different ports, and each is named
   }
 });
 
-test("a start does not wait for remembered members that are down, and ignores a damaged list of them", async () => {
+test("a start waits only two seconds for a remembered member that never responds", async () => {
+  const flags = { "object-storage": pathToFileURL(join(nodes.root, "store")).href };
+  const founder = await ready(nodes.start("n1", flags));
+  await founder.server.drain();
+  await using silent = createServer((socket) => void socket.on("error", () => {}).resume()).listen(0, "127.0.0.1");
+  await once(silent, "listening");
+  const gossip = [`127.0.0.1:${(silent.address() as AddressInfo).port}`];
+  writeFileSync(join(founder.dataDir, "peers.json"), JSON.stringify({ clusterId: founder.server.info.clusterId, gossip }));
+
+  // No other timer fires, so a start that waits for a longer one never ends.
+  const clock = new HeldClock();
+  clock.hold((ms) => ms !== 2000);
+  const back = await nodes.start("n1", flags, { clock });
+  try {
+    await until("the node is ready", () => back.server.waitingFor() === "");
+    expect(back.log.join("\n")).toContain("the members that this node knew before it stopped do not respond");
+  } finally {
+    clock.release();
+    await back.server.destroy();
+  }
+});
+
+test("a start ignores remembered members that refuse connections, and a damaged list of them", async () => {
   const founder = await ready(nodes.start("n1"));
   await founder.server.drain();
   const { clusterId } = founder.server.info;
   for (const gossip of [["127.0.0.1:1", "no address"], "damaged"]) {
     writeFileSync(join(founder.dataDir, "peers.json"), JSON.stringify({ clusterId, gossip }));
     const back = await ready(nodes.start("n1"));
+    expect(back.server.info.clusterId).toBe(clusterId);
     await back.server.drain();
   }
+});
+
+test("a join succeeds although the member's store fails to read the joiner's probe object", async () => {
+  let failedReads = 0;
+  const fault = (method: string, key: string) => {
+    if (method !== "GET" || !key.includes("probe/join/")) return undefined;
+    failedReads++;
+    return "error403";
+  };
+  await using front = await startS3Front({ store: new MemoryObjectStore(), fault });
+  const env = { GITALY_OBJECT_STORAGE_URL: front.url };
+  const founder = await ready(nodes.start("n1", {}, { env }));
+  const joiner = await ready(nodes.start("n2", via(founder), { env }));
+  expect(joiner.server.info.clusterId).toBe(founder.server.info.clusterId);
+  expect(failedReads).toBeGreaterThan(0);
+  await Promise.all([founder.server.drain(), joiner.server.drain()]);
 });
 
 test("the start of a joiner fails if it cannot reach the directory of the embedded store, and the error names the keys to set", async () => {

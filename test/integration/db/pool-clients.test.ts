@@ -96,6 +96,9 @@ test("a client without a connection is not told another client's last value", as
   const { rows } = await client.query("INSERT INTO counted DEFAULT VALUES RETURNING id::text AS lastval");
   expect((await client.query("SELECT lastval()")).rows).toEqual(rows);
   await client.query("COMMIT");
+  // The connection is back in the pool, where another client advances the sequence.
+  await pool.query("INSERT INTO counted DEFAULT VALUES");
+  expect(await failureOf(client.query("SELECT lastval()"))).toMatchObject({ code: "failed_precondition" });
   client.release();
 });
 

@@ -1,5 +1,6 @@
 // Every entry point against every policy. Each exception here is one that docs/design/architecture.md states.
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { leaseStatus } from "../../support/cluster/leased-repository.ts";
 import { type Attempt, type EntryPoint, entryPoints, type Outcome, overGrpc, rightSecret } from "../../support/policy/entry-points.ts";
 import { basic } from "../../support/policy/http-users.ts";
 import {
@@ -22,6 +23,10 @@ import {
 
 beforeAll(startScene);
 afterAll(stopScene);
+
+test("the table runs with read leases, which are the default on a bucket", async () => {
+  expect(await leaseStatus(client)).toMatchObject({ state: "on" });
+});
 
 const except = (...names: EntryPoint["name"][]) => entryPoints.filter(({ name }) => !names.includes(name));
 const only = (name: EntryPoint["name"]) => entryPoints.find((entry) => entry.name === name) as EntryPoint;

@@ -1,23 +1,79 @@
 import { join } from "node:path";
 import { Client, credentials, Metadata, type StatusObject } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { neverAborted } from "../../../src/base/index.ts";
+import { type Clock, neverAborted, systemClock } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { serviceDefinitions } from "../../../src/proto/index.ts";
+import { sleepOnTimer } from "../../support/base/sleep-on-timer.ts";
 import { until } from "../../support/base/until.ts";
+import { LeasedRepository } from "../../support/cluster/leased-repository.ts";
 import { git, runGit } from "../../support/git/stock-git.ts";
 import { ask } from "../../support/http/http-ask.ts";
 import { ServerFixture } from "../../support/server/server-fixture.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { type S3Fault, startS3Front } from "../../support/storage/s3-front.ts";
 
+/** Real timers, with a time that a test can stop or skip, and timeouts that it can fire early. */
+class OutageClock implements Clock {
+  readonly #timers = new Set<{ readonly ms: number; readonly fire: () => void }>();
+  readonly #originMs = systemClock.now() - systemClock.monotonic();
+  #stoppedAtMs: number | undefined;
+  #aheadMs = 0;
+
+  stop(): void {
+    this.#stoppedAtMs = systemClock.monotonic();
+  }
+
+  /** Also restarts the time. */
+  skip(ms: number): void {
+    this.#stoppedAtMs = undefined;
+    this.#aheadMs += ms;
+  }
+
+  /** Fires the pending timers that were set for one of the durations. */
+  fire(...durationsMs: number[]): void {
+    for (const { ms, fire } of Array.from(this.#timers)) if (durationsMs.includes(ms)) fire();
+  }
+
+  now(): number {
+    return Math.floor(this.#originMs + this.monotonic());
+  }
+
+  monotonic(): number {
+    return (this.#stoppedAtMs ?? systemClock.monotonic()) + this.#aheadMs;
+  }
+
+  timer(ms: number, fn: () => void): Disposable {
+    const cancel = () => {
+      real[Symbol.dispose]();
+      return this.#timers.delete(timer);
+    };
+    const timer = { ms, fire: () => void (cancel() && fn()) };
+    const real = systemClock.timer(ms, timer.fire);
+    this.#timers.add(timer);
+    return { [Symbol.dispose]: () => void cancel() };
+  }
+
+  sleep(ms: number, signal: AbortSignal): Promise<void> {
+    return sleepOnTimer(this, ms, signal);
+  }
+}
+
 /** A node on a bucket, with one repository that has one commit. */
 async function setUp(onOutage: "fail" | "stale") {
   let fault: S3Fault | undefined;
-  const front = await startS3Front({ store: new MemoryObjectStore(), fault: () => fault });
+  let hasRefusedRecord = false;
+  const front = await startS3Front({
+    store: new MemoryObjectStore(),
+    fault: (method, key) => {
+      hasRefusedRecord ||= fault !== undefined && method === "PUT" && key.includes("/repos/");
+      return fault;
+    },
+  });
+  const clock = new OutageClock();
   const nodes = await ServerFixture.open();
   const env = { GITALY_OBJECT_STORAGE_URL: front.url, GITALY_OBJECT_STORAGE_ON_OUTAGE: onOutage };
-  const { server } = await nodes.start("n1", {}, { env });
+  const { server } = await nodes.start("n1", {}, { env, clock });
   await server.whenReady(neverAborted);
   const client = new GitalyClient({ addresses: server.info.grpc });
   const repository = { storageName: "default", relativePath: "a.git" };
@@ -35,13 +91,19 @@ async function setUp(onOutage: "fail" | "stale") {
     repository,
     url,
     grpc: server.info.grpc,
-    /** Until the node's read lease has expired, its reads are current without the store. */
-    beginOutage: async () => {
+    clock,
+    /** Resolves when a write has tried to store a record during the outage. */
+    untilCommitting: () => until("a record is sent", () => hasRefusedRecord),
+    /** The node's clock stands still, so its read lease stays valid. */
+    beginLeasedOutage: async () => {
+      clock.stop();
+      await new LeasedRepository(repository.relativePath).untilLeased(client);
       fault = "reset";
-      await until("the read lease has expired", async () => {
-        const { status, headers } = await advertisement("git-upload-pack");
-        return status !== 200 || "gitaly-stale" in headers;
-      });
+    },
+    /** Begins after the term of the node's read lease. */
+    beginOutage: () => {
+      fault = "reset";
+      clock.skip(5000);
     },
     endOutage: () => {
       fault = undefined;
@@ -51,6 +113,8 @@ async function setUp(onOutage: "fail" | "stale") {
       await commit();
       return await runGit(["-C", work, "push", "-q", url, "main"]);
     },
+    /** A push without objects, which needs no upload before its record. */
+    pushBranch: () => runGit(["-C", work, "push", "-q", url, "main:refs/heads/other"]),
     advertisement,
     [Symbol.asyncDispose]: async () => {
       await client[Symbol.asyncDispose]();
@@ -78,7 +142,7 @@ async function trailers(address: string, repository: object): Promise<Metadata> 
 
 test("while the object store is down, reads and pushes fail with a time to come back, and work again by themselves", async () => {
   await using node = await setUp("fail");
-  await node.beginOutage();
+  node.beginOutage();
   for (const service of ["git-upload-pack", "git-receive-pack"]) {
     const answer = await node.advertisement(service);
     expect(answer.status).toBe(503);
@@ -94,7 +158,7 @@ test("while the object store is down, reads and pushes fail with a time to come 
 test('with on_outage = "stale", clones and calls get the last version and its age, and pushes are refused', async () => {
   await using node = await setUp("stale");
   expect((await node.advertisement("git-upload-pack")).headers).not.toHaveProperty("gitaly-stale");
-  await node.beginOutage();
+  node.beginOutage();
   const answer = await node.advertisement("git-upload-pack");
   expect(answer).toMatchObject({ status: 200, headers: { "gitaly-stale": expect.stringMatching(/^\d+$/) } });
   expect(await node.clone("stale")).toMatchObject({ code: 0 });
@@ -108,4 +172,36 @@ test('with on_outage = "stale", clones and calls get the last version and its ag
   node.endOutage();
   expect(await node.push()).toMatchObject({ code: 0 });
   expect((await node.advertisement("git-upload-pack")).headers).not.toHaveProperty("gitaly-stale");
+});
+
+test.each([
+  { onOutage: "fail", afterTerm: { status: 503 } },
+  { onOutage: "stale", afterTerm: { status: 200, headers: { "gitaly-stale": expect.any(String) } } },
+] as const)("with on_outage = $onOutage, reads stay current until the read lease ends", async ({ onOutage, afterTerm }) => {
+  await using node = await setUp(onOutage);
+  await node.beginLeasedOutage();
+  const { status, headers } = await node.advertisement("git-upload-pack");
+  expect([status, headers["gitaly-stale"]]).toEqual([200, undefined]);
+  expect(await node.clone("leased")).toMatchObject({ code: 0 });
+  node.beginOutage();
+  expect(await node.advertisement("git-upload-pack")).toMatchObject(afterTerm);
+});
+
+test("a push that begins under the read lease during an outage ends with an unknown outcome, and can be repeated", async () => {
+  await using node = await setUp("fail");
+  await node.beginLeasedOutage();
+  let hasEnded = false;
+  const push = node.pushBranch().finally(() => {
+    hasEnded = true;
+  });
+  await node.untilCommitting();
+  const [commitTimeoutMs, fenceTimeoutMs] = [60_000, 10_000];
+  await until("the push has ended", () => {
+    node.clock.fire(commitTimeoutMs, fenceTimeoutMs);
+    return hasEnded;
+  });
+  expect(await push).toMatchObject({ code: 1, stderr: expect.stringContaining("outcome unknown") });
+  node.endOutage();
+  node.clock.skip(5000);
+  expect(await node.pushBranch()).toMatchObject({ code: 0 });
 });

@@ -1,7 +1,8 @@
 import { createHash, randomBytes } from "node:crypto";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test, vi } from "vitest";
+import { CreateMultipartUploadCommand, S3Client } from "@aws-sdk/client-s3";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { type LogFields, noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { type ManagedStoreOptions, openObjectStore } from "../../../src/storage/index.ts";
@@ -144,4 +145,21 @@ test("parts that a killed node left are removed once nobody has added any for a 
   }
   aheadMs = 0;
   expect(s3.front.unfinished()).toEqual([]);
+});
+
+test("another application's idle upload outside the prefix is left alone", async () => {
+  let laterMs = 0;
+  const now = () => systemClock.now() + laterMs;
+  await using front = await startS3Front({ store: new MemoryObjectStore(), now });
+  const credentials = { accessKeyId: "test-key", secretAccessKey: "test-secret" };
+  const other = new S3Client({ endpoint: front.endpoint, region: "us-east-1", forcePathStyle: true, credentials });
+  onTestFinished(() => other.destroy());
+  for (const Key of ["some/prefix/own", "some/prefix-2/foreign"])
+    await other.send(new CreateMultipartUploadCommand({ Bucket: "test-bucket", Key }));
+
+  laterMs = 25 * 3_600_000;
+  await using store = await openObjectStore(front.url, { ...deps, clock: { ...systemClock, now } });
+  // The second sweep finds nothing below its prefix, and so lists the whole bucket.
+  for (const removed of [1, 0]) expect(await store.removeStaleUploads?.(neverAborted)).toBe(removed);
+  expect(front.unfinished()).toEqual(["some/prefix-2/foreign"]);
 });

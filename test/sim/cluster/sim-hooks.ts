@@ -5,7 +5,7 @@ import { PushHooks } from "../../../src/hooks/index.ts";
 import { silentLogger as logger } from "../../../src/observability/index.ts";
 import { type OutboxCluster, StoredOutbox } from "../../../src/repository/clustered/stored-outbox.ts";
 import type { ObjectStore, ProbedRepositoryStorage, PublishRequest, PublishResult } from "../../../src/storage/index.ts";
-import { pushesThatMovedRefs } from "../storage/push-book.ts";
+import { unreportedMovers } from "../storage/push-book.ts";
 import type { Scene } from "../storage/scene.ts";
 
 export interface SimHooksDeps {
@@ -55,9 +55,8 @@ export class HookReceiver {
     for (const [path, chain] of ledger.chains) {
       for (const [at, entry] of chain.entries()) {
         if (entry.generation.change?.kind !== "push") continue;
-        const moved = pushesThatMovedRefs(chain[at - 1]?.refs ?? new Map(), entry, pushes);
-        const missed = moved.find(({ actor }) => !this.#heard.has(actor));
-        if (missed) ledger.break(`${path}: the hooks were not notified of ${missed.actor} in generation ${at + 1}`);
+        const missed = unreportedMovers(chain[at - 1]?.refs ?? new Map(), entry, pushes, this.#heard).map(({ actor }) => actor);
+        if (missed.length > 0) ledger.break(`${path}: the hooks were not notified of ${missed.join(" or ")} in generation ${at + 1}`);
       }
     }
   }

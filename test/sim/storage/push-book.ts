@@ -62,14 +62,20 @@ export function contradictionIn(chain: readonly Entry[], pushes: readonly Push[]
   return unjustified(chain, pushes);
 }
 
-/** The pushes that certainly moved a ref in a generation: it was acknowledged, or the other pushes do not explain the change. */
-export function pushesThatMovedRefs(before: Refs, { generation, refs }: Entry, pushes: readonly Push[]): Push[] {
-  const shares = namedBy(generation, pushes).map((push) => shareOf(push, generation));
-  const isNeeded = (share: Share) => {
-    const others = shares.filter((other) => other !== share);
-    return share.sure.length > 0 || !isExplained(before, refs, others);
-  };
-  return shares.filter(isNeeded).map(({ push }) => push);
+/**
+ * The pushes of a generation that `reported` lacks, if one of them moved a ref: it was acknowledged, or the reported ones do not explain
+ * the change. Which of several pushes without a response moved it may be unknown.
+ */
+export function unreportedMovers(
+  before: Refs,
+  entry: Pick<Entry, "generation" | "refs">,
+  pushes: readonly Push[],
+  reported: ReadonlySet<string>,
+): Push[] {
+  const shares = namedBy(entry.generation, pushes).map((push) => shareOf(push, entry.generation));
+  const [known, others] = [shares.filter(({ push }) => reported.has(push.actor)), shares.filter(({ push }) => !reported.has(push.actor))];
+  const hasMover = others.some(({ sure }) => sure.length > 0) || !isExplained(before, entry.refs, known);
+  return hasMover ? others.map(({ push }) => push) : [];
 }
 
 /** Whether a generation may be one of pushes. Records of the older format do not say what they are. */

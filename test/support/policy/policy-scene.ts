@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { expect } from "vitest";
-import { neverAborted } from "../../../src/base/index.ts";
+import { neverAborted, systemClock } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { until } from "../base/until.ts";
 import { git } from "../git/stock-git.ts";
@@ -32,6 +32,8 @@ export let client: GitalyClient;
 let auditFile: string;
 export let oid: string;
 let storeFault: S3Fault | undefined;
+let aheadMs = 0;
+const clock = { ...systemClock, now: () => systemClock.now() + aheadMs };
 /** What the webhook denies, as `ACCESS PATH`. */
 export const denied = new Set<string>();
 let counter = 0;
@@ -62,11 +64,9 @@ export async function startScene(): Promise<void> {
     `[routing]\nunaware_clients = "relay"`,
     ...[...limitedRpcs].map((rpc) => `[[rate_limiting]]\nrpc = "/${rpc}"\ninterval = "1h"\nburst = ${burst}`),
   ].join("\n");
-  // Without read leases, the policy for outages applies from the first failed request on.
-  const onOutage = { GITALY_OBJECT_STORAGE_ON_OUTAGE: "stale", GITALY_STORAGE_READ_LEASES: "false" };
-  const env = { ...withoutDatabase, ...onOutage, GITALY_OBJECT_STORAGE_URL: store.url };
+  const env = { ...withoutDatabase, GITALY_OBJECT_STORAGE_ON_OUTAGE: "stale", GITALY_OBJECT_STORAGE_URL: store.url };
   const start = async (name: string, flags = {}) => {
-    const node = await fixture.start(name, { "gossip-addr": "127.0.0.1:0", ...flags }, { toml, env });
+    const node = await fixture.start(name, { "gossip-addr": "127.0.0.1:0", ...flags }, { toml, env, clock });
     await node.server.whenReady(neverAborted);
     return node;
   };
@@ -93,9 +93,10 @@ export async function stopScene(): Promise<void> {
   for (const resource of opened) await resource[Symbol.asyncDispose]();
 }
 
-/** Makes every further request to the object store fail. */
+/** Makes every further request to the object store fail, and moves the nodes' clock past the term of their read leases. */
 export function breakStore(): void {
   storeFault = "reset";
+  aheadMs += 5000;
 }
 
 export const named = (relativePath: string) => ({ storageName: "default", relativePath });

@@ -139,7 +139,7 @@ test("a node that drains announces no withdrawal", async () => {
 test("a node does not withdraw on a peer's response from before the fault", async () => {
   const { status, world, during } = running();
   await during(5, "");
-  world.respondedAtMs = 0;
+  world.respondedAtMs = 1000;
   await during(5, "no room");
   expect(status.withdrawal).toBe("");
   world.respondedAtMs = Number.POSITIVE_INFINITY;

@@ -197,6 +197,16 @@ test("keeps the last intact generation while the newest one lacks a file", async
   expect(scene.target.objects.has(packKey(app))).toBe(true);
 });
 
+test("keeps the only copy of an LFS object that a fork inherited from a removed repository", async () => {
+  const lfsKey = await scene.addLfsObject(app, "large");
+  await fork("a-fork.git");
+  await scene.storage.remove("app.git", neverAborted);
+  await scene.copy();
+  for (const key of scene.source.objects.keys()) if (key.startsWith(lfsKey)) scene.source.objects.delete(key);
+  await scene.copy();
+  expect(String(Buffer.from(scene.target.objects.get(lfsKey)?.bytes ?? []))).toBe("large");
+});
+
 test("does not take an LFS object that the source lost for purged because of an old purge", async () => {
   const lfsKey = await scene.addLfsObject(app, "large");
   scene.put(`purged/${app.poolId}/${app.repoId}`, "");
