@@ -22,6 +22,26 @@ test("only the clock touches the platform's time, and only the random source its
   expect(breaches).toEqual([]);
 });
 
+test("a node sleeps in a loop of its own only to wait for one thing; work that repeats is a PeriodicTask", () => {
+  const waits = [
+    "src/catalog/embedded/embedded-postgres.ts",
+    "src/catalog/embedded/postmaster.ts",
+    "src/cluster/membership/confirm-drain.ts",
+    "src/grpc/server/create-rpc-server.ts",
+    "src/http/ui/node/cluster-events.ts",
+    "src/observability/open-telemetry.ts",
+    "src/server/running-node.ts",
+    "src/storage/leases/own-lease.ts",
+  ];
+  const ofNode = writtenTypeScript.filter((path) => /^src\/(?!cli\/|db\/|gossip\/)/.test(path));
+  expect(ofNode.filter((path) => /\bsleep\([^;]*\.catch\(\(\) => \{\}\)/.test(read(path))).sort()).toEqual(waits);
+});
+
+test("the composition root names the dependencies of each part", () => {
+  const spread = /\.\.\.(deps|parts|node|this\.#deps|this\.#parts),/;
+  expect(writtenTypeScript.filter((path) => path.startsWith("src/server/") && spread.test(read(path)))).toEqual([]);
+});
+
 const rpcs = rpcNames.map(rpcFile);
 
 test("each RPC has its file and its test", () => {
