@@ -8,14 +8,14 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L1: a term never ends",
     theme: "leases",
-    seed: 7,
+    seed: 8,
     shows: staleRead,
     edits: [edit("leases/own-lease.ts", "elapsedSince(this.#renewedAt, clock) < this.#lease.termMs", "true")],
   },
   {
     title: "L1: only the monotonic clock ends a term",
     theme: "leases",
-    seed: 7,
+    seed: 8,
     shows: staleRead,
     edits: [edit("leases/instant.ts", "clock.now() - wallMs", "0")],
   },
@@ -52,7 +52,7 @@ export const leaseMutants: readonly Mutant[] = [
     theme: "leases",
     seed: 5,
     shows: staleRead,
-    edits: [edit("leases/revocations.ts", "await clock.sleep(withDriftMargin(termMs), closing);", "")],
+    edits: [edit("leases/revocations.ts", "await this.#tasks.pause(clock.sleep(withDriftMargin(termMs), closing));", "")],
   },
   {
     title: "L5: a record that names a node gives it the grant",
@@ -84,7 +84,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L6: a write is refused on its leased base alone",
     theme: "broken clocks",
-    seed: 10,
+    seed: 13,
     shows: /a write was refused on generation/,
     edits: [edit("leases/leased-reads.ts", "this.#verify(generation, lease, signal)", "Promise.resolve()")],
   },

@@ -6,7 +6,7 @@ import { leaseMutants } from "./lease-mutants.ts";
 const withoutOutbox: Mutant = {
   title: "a push has no entry in the hooks' outbox",
   theme: "everything",
-  seed: 9,
+  seed: 13,
   shows: /the hooks were not notified/,
   edits: [edit("../hooks/push-hooks.ts", "await repositories.outbox.put(entry, signal);", "")],
 };

@@ -1,12 +1,12 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { packageRoot } from "../../../src/base/index.ts";
 import type { Edit } from "./mutants.ts";
 
-/** What imports the storage, so that it must be copied with it. */
-const copied = ["src/storage", "test/sim", "test/support"];
+/** What mutants edit, and the tests that import it. */
+const copied = ["src/hooks", "src/storage", "test/sim", "test/support"];
 
-/** Makes a copy of the project in which only the storage and its simulator are files of their own; the rest are links. */
+/** Makes a copy of the project in which only those folders have files of their own; the rest are links. */
 export function copyProject(target: string): void {
   for (const folder of ["src", "test"]) {
     mkdirSync(join(target, folder));
@@ -24,6 +24,7 @@ export function applyEdits(target: string, edits: readonly Edit[]): () => void {
   const before = new Map<string, string>();
   for (const { file, find, replace } of edits) {
     const path = join(target, file);
+    if (!realpathSync(path).startsWith(realpathSync(target))) throw new Error(`${file} is a link to the real source; copy its folder`);
     const text = readFileSync(path, "utf8");
     if (text.split(find).length !== 2) throw new Error(`${file} does not have this text exactly once; adapt the mutant: ${find}`);
     if (!before.has(path)) before.set(path, text);
