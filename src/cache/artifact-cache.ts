@@ -75,9 +75,10 @@ export class ArtifactCache {
     this.#downloads = new ArtifactDownloads(options, { ...deps, index, space: this.#space });
     this.#verifier = new ArtifactVerifier({ ...background, index, verified: this.#verified });
     const intervalMs = () => (index.oversize.isEmpty ? Number.POSITIVE_INFINITY : oversizeCheckIntervalMs);
+    const retry = { firstMs: oversizeCheckIntervalMs, maxMs: 60_000 };
     const failureLog = { message: "cannot measure the cache's disk" };
     this.#oversizeWatch = new PeriodicTask(
-      { name: "cache_oversize", intervalMs, work: (signal) => this.#expireOversize(signal), failureLog },
+      { name: "cache_oversize", intervalMs, retry, work: (signal) => this.#expireOversize(signal), failureLog },
       deps,
     );
     this.#watchStopped = this.#oversizeWatch.run(deps.stopped);

@@ -1,8 +1,7 @@
 import { type Clock, Mutex } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
 import type { Artifact } from "../storage/index.ts";
-import type { MonitorDeps } from "../tasks/index.ts";
-import { TaskTracker } from "../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../tasks/index.ts";
 import { artifactDigest } from "./artifact-digest.ts";
 import type { Entry } from "./artifact-entry.ts";
 import type { ArtifactIndex } from "./artifact-index.ts";

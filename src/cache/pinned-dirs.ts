@@ -1,8 +1,7 @@
 import { mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { linkSignals, makeDir, type Random, randomHex, SingleFlight } from "../base/index.ts";
-import type { MonitorDeps } from "../tasks/index.ts";
-import { TaskTracker } from "../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../tasks/index.ts";
 import { diskFull, isDiskFull } from "./disk-full.ts";
 import type { Trash } from "./trash.ts";
 

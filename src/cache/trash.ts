@@ -3,8 +3,7 @@ import { readdir, rm, rmdir, unlink } from "node:fs/promises";
 import { join } from "node:path";
 import { errnoOf, makeDir } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
-import type { MonitorDeps } from "../tasks/index.ts";
-import { TaskTracker } from "../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../tasks/index.ts";
 
 /**
  * Removes files and directories in the background. `discard` first moves them away, so that their paths are free for new files as soon as it

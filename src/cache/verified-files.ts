@@ -3,8 +3,7 @@ import { open, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type Clock, Mutex, makeDir, neverAborted } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
-import type { MonitorDeps } from "../tasks/index.ts";
-import { TaskTracker } from "../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../tasks/index.ts";
 import type { Entry } from "./artifact-entry.ts";
 
 export interface VerifiedFilesDeps extends MonitorDeps {

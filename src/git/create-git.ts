@@ -106,7 +106,10 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     const gate = new ProcessGate(all, { clock, metrics, spawner, program, cgroups, tracer: deps.tracer });
     const version = await readGitVersion(gate, all.binPath, neverAborted);
     const signer = await openSigner({ ...all, dir }, { clock, gate }, neverAborted);
-    const pool = new CatfilePool({ maxProcesses: all.maxCatfileProcesses, idleMs: all.catfileIdleMs, dir }, { clock, metrics, gate });
+    const pool = new CatfilePool(
+      { maxProcesses: all.maxCatfileProcesses, idleMs: all.catfileIdleMs, dir },
+      { clock, metrics, gate, tasks: deps.tasks },
+    );
     const uploadPack = new UploadPack(all, { gate, logger, memory });
     await checkSeverities(gate, [all.fsck.pushedObjects, all.fsck.storedObjects], neverAborted);
     const flagsFor = (severities: typeof toleratedInImports) =>

@@ -67,7 +67,10 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
   constructor(deps: PushHooksDeps) {
     this.#deps = { ...deps, logger: deps.logger.child({ part: "hooks" }) };
     this.#deliveries = new TaskTracker("hook_delivery", deps);
-    const work = (signal: AbortSignal) => this.deliverPending(signal);
+    const work = async (signal: AbortSignal) => {
+      const { failed } = await this.deliverPending(signal);
+      if (failed > 0) throw new CodedError("node_unavailable", "hooks have not accepted the notifications of earlier pushes");
+    };
     const failureLog = { message: "cannot notify hooks of earlier pushes now" };
     this.task = new PeriodicTask(
       { name: "hook_outbox", intervalMs: roundIntervalMs, firstDelayMs: 0, jitter: 0.5, work, failureLog },
@@ -105,7 +108,7 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
   }
 
   /** Delivers the pushes that hooks have missed, because a process died or because they did not respond. */
-  async deliverPending(signal: AbortSignal): Promise<void> {
+  async deliverPending(signal: AbortSignal): Promise<Record<DeliveryOutcome, number>> {
     const { repositories, random } = this.#deps;
     const pending: ReadOutboxEntry[] = [];
     for await (const read of repositories.outbox.pending((id) => this.#inFlight.has(id), signal)) pending.push(read);
@@ -114,8 +117,9 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     for (const read of shuffle(random, pending)) {
       signal.throwIfAborted();
       counts[await this.#tryRedeliver(read, signal)]++;
-      if (counts.failed === maxFailures || counts.later === maxDeferred) return;
+      if (counts.failed === maxFailures || counts.later === maxDeferred) break;
     }
+    return counts;
   }
 
   /** Aborts running deliveries, which the next process that scans the outbox retries. Waits for the removal of delivered entries. */

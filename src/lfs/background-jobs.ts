@@ -1,7 +1,6 @@
 import { LRUCache } from "lru-cache";
 import { abortable, type Clock, CodedError, sharedAbortController, startDeadline } from "../base/index.ts";
-import type { MonitorDeps } from "../tasks/index.ts";
-import { TaskTracker } from "../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../tasks/index.ts";
 
 export interface BackgroundJobsOptions {
   /** How long a caller waits. Git-lfs closes a connection that is idle for 30 s. */

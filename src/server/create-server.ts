@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
-import { type Clock, CodedError, type Random, splitHostPort, systemClock, systemRandom } from "../base/index.ts";
+import { type Clock, CodedError, ProcessKeepAlive, type Random, splitHostPort, systemClock, systemRandom } from "../base/index.ts";
 import { joinTargets, MemberViews, NodeStatus, readPersistedPorts, reservedPorts } from "../cluster/index.ts";
 import type { Config } from "../config/index.ts";
 import { createGit } from "../git/index.ts";
@@ -99,6 +99,8 @@ async function startOnce(config: Config, overrides: NodeOverrides): Promise<Runn
   const given = config.dataDir ?? (storage && dataDirInStorage(storage.path));
   const lock = chooseDataDir({ given, joins: config.joinAddrs.length > 0, defaultDir: defaultDataDir(process.env) }, random);
   const closing = new CloseStack(logger);
+  // The timers of background work do not keep the process alive, and a shutdown waits for some of them after the listeners have closed.
+  closing.use("keep-alive", new ProcessKeepAlive(), dispose).ref();
   closing.use("data directory", lock, dispose);
   try {
     // Otherwise scripts would mistake the file of an earlier start for this one's.

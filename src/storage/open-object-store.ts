@@ -1,6 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { type Clock, CodedError, type Random } from "../base/index.ts";
 import { type Logger, type Metrics, silentLogger, type Tracer } from "../observability/index.ts";
+import type { MonitorDeps } from "../tasks/index.ts";
 import { openAzureStore } from "./drivers/azure.ts";
 import { parseAzureUrl } from "./drivers/azure-url.ts";
 import { openFilesystemStore } from "./drivers/filesystem.ts";
@@ -11,7 +12,7 @@ import { parseS3Url } from "./drivers/s3-url.ts";
 import { defaultManagedStoreOptions, ManagedStore, type ManagedStoreOptions } from "./managed/managed-store.ts";
 import type { ObjectStore } from "./object-store.ts";
 
-export interface OpenObjectStoreDeps {
+export interface OpenObjectStoreDeps extends MonitorDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly metrics: Metrics;

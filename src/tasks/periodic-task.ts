@@ -68,7 +68,7 @@ export class PeriodicTask implements MonitoredTask {
     if (signal.aborted) return;
     using _monitored = this.#deps.tasks?.addTask(this);
     this.#signal = signal;
-    this.#schedule(this.#jittered(this.#options.firstDelayMs ?? this.#intervalMs()));
+    this.#schedule(this.#pauseMs(this.#options.firstDelayMs));
     await new Promise<void>((resolve) => onAbort(signal, resolve));
     this.#timer?.[Symbol.dispose]();
     await this.#current;
@@ -77,7 +77,7 @@ export class PeriodicTask implements MonitoredTask {
 
   /** Brings the next run forward to at most `withinMs` from now. A run that is in progress does not count. */
   wake(withinMs = 0): void {
-    if (this.#failure && this.#options.retry) return;
+    if (this.#failure && this.#options.retry && !this.#current) return;
     if (this.#deps.clock.monotonic() + withinMs < this.#dueMs) this.#schedule(withinMs);
   }
 
@@ -110,46 +110,54 @@ export class PeriodicTask implements MonitoredTask {
       signal.throwIfAborted();
       return this.#options.work(signal, lateMs);
     });
+    const end = (pauseMs: number) => {
+      this.#current = undefined;
+      this.#schedule(pauseMs);
+    };
     this.#current = result.then(
-      () => this.#succeed(),
-      (error: unknown) => this.#fail(error, signal),
+      () => end(this.#succeed()),
+      // An abort is no failure, and a caller of `runOnce` that gives up does not end the schedule.
+      (error: unknown) => end(signal.aborted ? this.#pauseMs() : this.#fail(error)),
     );
     return result;
   }
 
-  #succeed(): void {
+  /** Returns the pause until the next run. */
+  #succeed(): number {
     const { clock, logger } = this.#deps;
     if (this.#failure) logger.info("a background task works again", { task: this.name, failures: this.#failure.count });
     this.#failure = undefined;
     this.#lastSuccessMs = clock.now();
-    this.#current = undefined;
-    this.#schedule(this.#jittered(this.#intervalMs()));
+    return this.#pauseMs();
   }
 
-  #fail(error: unknown, signal: AbortSignal): void {
-    this.#current = undefined;
-    if (signal.aborted) return;
+  /** Returns the pause until the next run. */
+  #fail(error: unknown): number {
     const { clock, random, logger, tasks } = this.#deps;
     const { retry, failureLog } = this.#options;
-    const message = error instanceof Error ? error.message : String(error);
+    const message = describe(error);
     const details = CodedError.is(error) ? `${message} ${inspect(error.fields)}` : message;
     if (details !== this.#failure?.details)
       logger[failureLog?.level ?? "warn"](failureLog?.message ?? "a background task failed", { task: this.name, error });
     const count = (this.#failure?.count ?? 0) + 1;
     this.#failure = { count, sinceMs: this.#failure?.sinceMs ?? clock.monotonic(), message, details };
     tasks?.countFailure(this);
-    if (retry) this.#dueMs = Number.POSITIVE_INFINITY;
-    this.#schedule(retry ? withJitter(backoffMs(count, retry.firstMs, retry.maxMs), "equal", random) : this.#jittered(this.#intervalMs()));
+    if (!retry) return this.#pauseMs();
+    this.#dueMs = Number.POSITIVE_INFINITY;
+    return withJitter(backoffMs(count, retry.firstMs, retry.maxMs), "equal", random);
   }
 
-  #intervalMs(): number {
-    const { intervalMs } = this.#options;
-    return typeof intervalMs === "number" ? intervalMs : intervalMs();
-  }
-
-  #jittered(ms: number): number {
-    const { jitter = defaultJitter } = this.#options;
+  /** Varies `givenMs`, or else the interval, by the jitter. */
+  #pauseMs(givenMs?: number): number {
+    const { intervalMs, jitter = defaultJitter } = this.#options;
+    const ms = givenMs ?? (typeof intervalMs === "number" ? intervalMs : intervalMs());
     if (jitter === 0 || ms === 0 || ms === Number.POSITIVE_INFINITY) return ms;
     return ms * (1 - jitter + 2 * jitter * this.#deps.random.float());
   }
+}
+
+/** The error's message, with the response of the store or the server if it has one. */
+function describe(error: unknown): string {
+  const response = CodedError.is(error) ? error.fields["answer"] : undefined;
+  return `${error instanceof Error ? error.message : String(error)}${typeof response === "string" && response !== "" ? ` (${response})` : ""}`;
 }

@@ -47,7 +47,7 @@ export class TaskMonitor {
     this.#failures = metrics.counter("gitaly_task_failures_total", "Failed runs of a background task", ["task"]);
     metrics.gauge(
       "gitaly_task_last_success_timestamp_seconds",
-      "When a background task last succeeded, in Unix seconds; 0 if it has not since the node started",
+      "When a background task last succeeded, in Unix seconds; 0 if it has not since the node started. Some tasks run only on demand",
       ["task"],
       (gauge) => {
         for (const { name, lastSuccessMs = 0 } of this.#tasks) gauge.set(lastSuccessMs / 1000, { task: name });

@@ -6,7 +6,7 @@ import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 import { makeHistory } from "../support/git/history.ts";
 import { git, runGit } from "../support/git/stock-git.ts";
 import { reservePort } from "../support/network/reserved-port.ts";
-import { gitaly, startGitaly } from "../support/server/gitaly-process.ts";
+import { gitaly, startGitaly, withoutDatabase } from "../support/server/gitaly-process.ts";
 
 test("joining nodes that start before the founder wait for it, and all form one cluster", async () => {
   await using cluster = new ScratchCluster();
@@ -18,6 +18,15 @@ test("joining nodes that start before the founder wait for it, and all form one 
   await cluster.adopt(second);
   await cluster.adopt(third);
   await cluster.settled();
+});
+
+test("a node whose catalog changes cannot be written says so when it stops, and exits with status 0", async () => {
+  await using cluster = new ScratchCluster();
+  await using node = startGitaly(join(cluster.root, "n1"), [], withoutDatabase);
+  const { grpc } = await node.ready();
+  expect(await gitaly(["repo", "create", "a.git", "--addr", `http://${grpc}`])).toMatchObject({ code: 0 });
+  expect(await node.stop("SIGTERM")).toBe(0);
+  expect(node.output.stderr).toContain("catalog changes were not written");
 });
 
 test("a restarted node needs no peer, because it has stored the location of the object store", async () => {

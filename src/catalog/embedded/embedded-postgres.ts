@@ -11,8 +11,7 @@ import {
   systemRandom,
 } from "../../base/index.ts";
 import { type Logger, silentLogger } from "../../observability/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
-import { PeriodicTask } from "../../tasks/index.ts";
+import { type MonitorDeps, PeriodicTask } from "../../tasks/index.ts";
 import { attach, countUsers, detach } from "./attachments.ts";
 import { locateBinaries } from "./binaries.ts";
 import { databaseUser, readPassword } from "./data-directory.ts";

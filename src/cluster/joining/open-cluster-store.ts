@@ -1,8 +1,9 @@
 import { Backoff, type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
 import type { ObjectStore, openObjectStore } from "../../storage/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
 
-export interface OpenClusterStoreDeps {
+export interface OpenClusterStoreDeps extends MonitorDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;

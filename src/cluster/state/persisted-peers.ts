@@ -6,6 +6,8 @@ import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 /** Enough to find the cluster again, and few enough to contact all of them at a start. */
 const maxPeers = 16;
 const writeIntervalMs = 1000;
+/** The write blocks the event loop, and only a later start needs the file. */
+const retry = { firstMs: 1000, maxMs: 60_000 };
 const schema = z.object({
   clusterId: z.string(),
   gossip: z.array(z.string().max(300)).max(maxPeers),
@@ -49,5 +51,5 @@ export function persistPeersTask(dataDir: string, clusterId: string, current: ()
     written = { gossip, recordFormat };
   };
   const failureLog = { message: "cannot write the list of members for a later start" };
-  return new PeriodicTask({ name: "peer_list", intervalMs: writeIntervalMs, work, failureLog }, deps);
+  return new PeriodicTask({ name: "peer_list", intervalMs: writeIntervalMs, retry, work, failureLog }, deps);
 }

@@ -1,6 +1,5 @@
 import { type Clock, neverAborted, type Random, randomHex } from "../../base/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
-import { TaskTracker } from "../../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import type { ReadCommand } from "../git.ts";
 import type { CatfilePool } from "../objects/catfile-pool.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";

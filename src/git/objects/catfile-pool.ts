@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { type Clock, CodedError, errnoOf, Mutex, makeDir, neverAborted, Semaphore, SingleFlight } from "../../base/index.ts";
 import type { Counter, Metrics } from "../../observability/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
 import { type ObjectSnapshot, objectsOf, type RepositoryView } from "../repository-view.ts";
 import { Catfile } from "./catfile.ts";
@@ -16,7 +17,7 @@ export interface CatfilePoolOptions {
   readonly dir: string;
 }
 
-export interface CatfilePoolDeps {
+export interface CatfilePoolDeps extends MonitorDeps {
   readonly clock: Clock;
   readonly metrics: Metrics;
   readonly gate: ProcessGate;
@@ -47,7 +48,7 @@ export class CatfilePool implements AsyncDisposable {
   /** Least recently used first. */
   readonly #entries = new Map<string, Entry>();
   readonly #starting = new SingleFlight<Entry>();
-  readonly #ending = new Set<Promise<void>>();
+  readonly #ending: TaskTracker;
   readonly #lookups: Counter;
   readonly #permits: Semaphore;
   readonly #preparing = new Mutex();
@@ -57,6 +58,7 @@ export class CatfilePool implements AsyncDisposable {
   constructor(options: CatfilePoolOptions, deps: CatfilePoolDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#ending = new TaskTracker("cat_file_exit", deps);
     this.#permits = new Semaphore(options.maxProcesses, maxWaiting);
     this.#lookups = deps.metrics.counter("gitaly_catfile_cache_total", "Uses of pooled cat-file processes", ["type"]);
     deps.metrics.gauge("gitaly_catfile_cache_members", "Pooled cat-file processes", [], (gauge) => gauge.set(this.#entries.size));
@@ -81,7 +83,7 @@ export class CatfilePool implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closed = true;
     for (const key of [...this.#entries.keys()]) this.#drop(key);
-    await Promise.all(this.#ending);
+    await this.#ending.settled();
   }
 
   async #borrow(key: string, source: Source, signal: AbortSignal): Promise<Entry> {
@@ -173,12 +175,7 @@ export class CatfilePool implements AsyncDisposable {
   }
 
   #end(entry: Entry): void {
-    const ending = entry.catfile[Symbol.asyncDispose]();
-    this.#ending.add(ending);
-    void ending.finally(() => {
-      this.#ending.delete(ending);
-      entry.permit[Symbol.dispose]();
-    });
+    this.#ending.spawn(entry.catfile[Symbol.asyncDispose]().finally(() => entry.permit[Symbol.dispose]()));
   }
 }
 

@@ -35,6 +35,10 @@ interface Sweep {
   /** Every marked pool, with its marks if it is this node's. */
   readonly marked: Map<string, PoolMark[]>;
   unaccounted: number;
+  /** The number of pools that did not fail. */
+  collected: number;
+  /** The error of the first pool that failed. */
+  firstError?: unknown;
 }
 
 /**
@@ -62,7 +66,11 @@ export class GarbageSweep {
     this.#deps = deps;
     const retry = { firstMs: firstDelayMs, maxMs: options.intervalMs };
     const failureLog = { message: "the store could not be searched for garbage" };
-    const work = (signal: AbortSignal) => this.sweep(signal);
+    const work = async (signal: AbortSignal) => {
+      const { collected, firstError } = await this.sweep(signal);
+      // A single damaged pool has its own warning and metric.
+      if (collected === 0 && firstError !== undefined) throw firstError;
+    };
     this.task = new PeriodicTask(
       { name: "garbage_collection", intervalMs: () => this.#pauseMs(), jitter: 0, retry, work, failureLog },
       deps,
@@ -88,10 +96,10 @@ export class GarbageSweep {
   }
 
   /** Collects each of this node's due pools once. Errors: `store_unavailable` if the store cannot list them, or takes no marks. */
-  async sweep(signal: AbortSignal): Promise<void> {
+  async sweep(signal: AbortSignal): Promise<Pick<Sweep, "collected" | "firstError">> {
     const { marks, isMine, areMarksComplete, clock } = this.#deps;
     this.#startedAtMs = clock.monotonic();
-    const sweep: Sweep = { marked: new Map(), unaccounted: 0 };
+    const sweep: Sweep = { marked: new Map(), unaccounted: 0, collected: 0 };
     for await (const mark of marks.changeMarks(signal)) {
       const own = sweep.marked.get(mark.poolId) ?? [];
       if (isMine(mark.poolId)) own.push(mark);
@@ -103,6 +111,7 @@ export class GarbageSweep {
     else await this.#visitUnmarked("", isMine, sweep, signal);
     this.#sweptAtMs = clock.monotonic();
     this.#unaccounted = sweep.unaccounted;
+    return sweep;
   }
 
   /** The interval counts from the start of a sweep, so its jitter applies to all of it. */
@@ -155,10 +164,12 @@ export class GarbageSweep {
       if (unaccounted > 0)
         logger.warn("files of no known repository were kept; run `gitaly repo fsck --all --repair`", { poolId, files: unaccounted });
       if (lacksChecksums) await storage.addChecksums(poolId, signal);
+      sweep.collected++;
       return isSettled;
     } catch (error) {
       signal.throwIfAborted();
       this.#failures.add();
+      sweep.firstError ??= error;
       logger.warn("the garbage of some repositories could not be collected", { poolId, error });
       // The next pools would fail too.
       if (isOutage(error)) await clock.sleep(outageMs, signal);

@@ -1,8 +1,7 @@
 import { type Clock, CodedError, type Random, sharedAbortController } from "../../base/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
 import type { RepositoryCheck, RepositoryHousekeeping, StoredVersion } from "../../repository/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
-import { TaskTracker } from "../../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import { type CompactionMetrics, compactionMetrics } from "./compaction-metrics.ts";
 import { delayMs, retryDelayMs } from "./delay.ts";
 import { type CompactionPlan, planCompaction, readsHistory } from "./plan.ts";

@@ -1,7 +1,6 @@
 import { Backoff, type Clock, CodedError, type Random, Semaphore, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { Counter, Logger, Metrics } from "../../observability/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
-import { TaskTracker } from "../../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 
 export interface StandbyNotifierDeps extends MonitorDeps {
   /** The names of the other nodes that should have a repository cached. */

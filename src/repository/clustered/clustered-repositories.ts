@@ -23,8 +23,7 @@ import {
   type RepositoryStorage,
   type StorageHousekeeping,
 } from "../../storage/index.ts";
-import type { MonitorDeps, PeriodicTask } from "../../tasks/index.ts";
-import { TaskTracker } from "../../tasks/index.ts";
+import { type MonitorDeps, type PeriodicTask, TaskTracker } from "../../tasks/index.ts";
 import { checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import { HookCopies } from "../custom-hooks/hook-copies.ts";
 import type { Generations } from "../generations.ts";

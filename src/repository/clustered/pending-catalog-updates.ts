@@ -1,7 +1,6 @@
 import { abortable } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
-import { TaskTracker } from "../../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 
 /** Tracks catalog updates that still run after the response to their push, by repository path. */
 export class PendingCatalogUpdates implements AsyncDisposable {

@@ -13,8 +13,7 @@ import {
 } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { PoolIncarnation } from "../../storage/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
-import { TaskTracker } from "../../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import { type CustomHooks, checkHookFiles, type HookFile } from "../custom-hooks/custom-hooks.ts";
 import { writeHookDirectory } from "../custom-hooks/hook-directory.ts";
 import type { Attachments } from "./attachments.ts";

@@ -8,6 +8,7 @@ export interface MaintainStoreDeps extends TaskDeps {
 
 const probeEveryMs = 30_000;
 const sweepEveryMs = 24 * 3_600_000;
+const sweepRetry = { firstMs: 60_000, maxMs: 3_600_000 };
 
 /**
  * One task tests the store again while it rejects writes, so that a node that started with a read-only store needs no restart. The other
@@ -28,6 +29,9 @@ export function storeMaintenanceTasks(deps: MaintainStoreDeps): readonly Periodi
   const failureLog = { message: "object store housekeeping failed" };
   return [
     new PeriodicTask({ name: "store_recovery", intervalMs: probeEveryMs, firstDelayMs: 0, jitter: 0.5, work: retest, failureLog }, deps),
-    new PeriodicTask({ name: "stale_uploads", intervalMs: sweepEveryMs, firstDelayMs: 0, jitter: 0, work: sweep, failureLog }, deps),
+    new PeriodicTask(
+      { name: "stale_uploads", intervalMs: sweepEveryMs, firstDelayMs: 0, jitter: 0, retry: sweepRetry, work: sweep, failureLog },
+      deps,
+    ),
   ];
 }

@@ -75,7 +75,7 @@ export async function openStorage(config: Config, parts: NodeParts, deps: OpenSt
   const onWaiting = status.waitFor;
   onWaiting("the object store");
   const storeOptions = { servedBefore: isMarked(dataDir), publicEndpoint: config.objectStorage.publicUrl };
-  const storeDeps = { clock, random, logger, metrics, tracer, openStore, onWaiting };
+  const storeDeps = { clock, random, logger, metrics, tracer, tasks, openStore, onWaiting };
   const opened = closing.use("object store", await openClusterStore(location.storeUrl, storeOptions, storeDeps, signal), disposeAsync);
   const changes = closing.use("change marks", new ChangeTracker({ clock, random, logger, tasks, store: opened }), disposeAsync);
   const store = trackedStore(opened, changes);
@@ -131,7 +131,7 @@ async function openLeases(config: Config, parts: NodeParts, deps: OpenStorageDep
   const { location, credentials, catalog, events } = deps;
   const holdsLease = config.storage.readLeases !== false && !location.storeUrl.startsWith("file:");
   // Its own request queue and connections: renewals must not wait behind transfers. The gauges describe the main store.
-  const storeDeps = { clock, random, logger, tracer, metrics: { ...metrics, gauge: noMetrics.gauge } };
+  const storeDeps = { clock, random, logger, tracer, tasks, metrics: { ...metrics, gauge: noMetrics.gauge } };
   const store = holdsLease ? closing.use("lease store", await openStore(location.storeUrl, storeDeps), disposeAsync) : mainStore;
   const clients = closing.use("recalls", new RecallClients(credentials), dispose);
   const placementOf = (path: string) => catalog.placementOf(path);

@@ -1,7 +1,6 @@
 import { backoffMs, type Clock, CodedError, type Random, sharedAbortController, withJitter } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
-import { TaskTracker } from "../../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import type { ObjectStore } from "../object-store.ts";
 import type { Generation } from "../records/generation.ts";
 import { encodeRepositoryPath } from "../records/keys.ts";

@@ -1,7 +1,6 @@
 import { abortable, CodedError, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
-import { TaskTracker } from "../../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
 import { contentDigest, type Generation, type Lease } from "../records/generation.ts";
 import { fillSlot } from "../records/slot.ts";

@@ -1,7 +1,6 @@
 import { backgroundClock, backoffMs, randomHex, startDeadline, withJitter } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
-import { TaskTracker } from "../../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import type { Lease } from "../records/generation.ts";
 import { idByteCount } from "../records/keys.ts";
 import { elapsedSince, type Instant, instantOf } from "./instant.ts";

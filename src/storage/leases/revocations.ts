@@ -1,8 +1,7 @@
 import { LRUCache } from "lru-cache";
 import { CodedError, SingleFlight, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
-import { TaskTracker } from "../../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import type { Lease } from "../records/generation.ts";
 import { withDriftMargin } from "./instant.ts";
 import { hasMark, type LeaseMarksDeps, writeMark } from "./lease-marks.ts";

@@ -1,5 +1,6 @@
 import { abortable, type Clock, CodedError, linkSignals, type Random, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { Metrics, Tracer } from "../../observability/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
 import type { MultipartUpload, MultipartUploads, StoreDriver } from "../drivers/store-driver.ts";
 import type { ByteRange, CreateResult, DirectAccess, ListPage, ListRequest, ObjectStore, ObjectStream, PutBody } from "../object-store.ts";
 import { clusterIdKey } from "../records/keys.ts";
@@ -29,7 +30,7 @@ export const defaultManagedStoreOptions: ManagedStoreOptions = {
   outageAfterMs: 10_000,
 };
 
-export interface ManagedStoreDeps {
+export interface ManagedStoreDeps extends MonitorDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly metrics: Metrics;

@@ -1,4 +1,5 @@
 import { type Clock, CodedError, sharedAbortController, startDeadline } from "../../base/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import { describeFailure } from "../describe-failure.ts";
 
 export interface OutageOptions {
@@ -6,7 +7,7 @@ export interface OutageOptions {
   readonly outageAfterMs: number;
 }
 
-export interface OutageDeps {
+export interface OutageDeps extends MonitorDeps {
   readonly clock: Clock;
   /** Sends a small request. Rejects if the store does not respond. */
   readonly ping: (signal: AbortSignal) => Promise<unknown>;
@@ -27,12 +28,14 @@ export class OutageDetector implements AsyncDisposable {
   #isDown = false;
   /** Why the last ping failed, unless it timed out. */
   #cause: string | undefined;
-  #pinging: { readonly stop: AbortController; readonly ended: Promise<void> } | undefined;
+  #pinging: AbortController | undefined;
   #closed = false;
+  readonly #pings: TaskTracker;
 
   constructor(options: OutageOptions, deps: OutageDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#pings = new TaskTracker("store_outage_ping", deps);
   }
 
   /** Throws `store_unavailable` while the store is down. */
@@ -47,7 +50,7 @@ export class OutageDetector implements AsyncDisposable {
     this.#respondedAtMs = this.#deps.clock.monotonic();
     this.#silentSinceMs = undefined;
     this.#isDown = false;
-    this.#pinging?.stop.abort(new CodedError("cancelled", "the store responds"));
+    this.#pinging?.abort(new CodedError("cancelled", "the store responds"));
     this.#pinging = undefined;
   }
 
@@ -56,14 +59,14 @@ export class OutageDetector implements AsyncDisposable {
     this.#silentSinceMs ??= Math.max(sinceMs, this.#respondedAtMs);
     // A single connection may break or hang while the store is healthy.
     if (this.#pinging || this.#closed || this.#silentMs() < this.#options.outageAfterMs / 4) return;
-    const stop = sharedAbortController();
-    this.#pinging = { stop, ended: this.#pingLoop(stop.signal).catch(() => {}) };
+    this.#pinging = sharedAbortController();
+    this.#pings.spawn(this.#pingLoop(this.#pinging.signal));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closed = true;
-    this.#pinging?.stop.abort(new CodedError("cancelled", "the store is closed"));
-    await this.#pinging?.ended;
+    this.#pinging?.abort(new CodedError("cancelled", "the store is closed"));
+    await this.#pings.settled();
   }
 
   #silentMs(): number {
@@ -84,7 +87,7 @@ export class OutageDetector implements AsyncDisposable {
       signal.throwIfAborted();
       if (responded) return this.noteResponse();
       this.#isDown = this.#silentMs() >= this.#options.outageAfterMs;
-      await this.#deps.clock.sleep(pingIntervalMs, signal);
+      await this.#pings.pause(this.#deps.clock.sleep(pingIntervalMs, signal));
     }
   }
 }

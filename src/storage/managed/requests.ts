@@ -1,5 +1,6 @@
 import { abortable, type Clock, CodedError, type Random, Semaphore, startDeadline } from "../../base/index.ts";
 import type { Counter, Gauge, Histogram, Metrics, Tracer } from "../../observability/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
 import { describeFailure } from "../describe-failure.ts";
 import type { CreateResult } from "../object-store.ts";
 import { OutageDetector, type OutageOptions } from "./outage-detector.ts";
@@ -12,7 +13,7 @@ export interface RequestOptions extends RetryOptions, OutageOptions {
   readonly maxConcurrency: number;
 }
 
-export interface RequestDeps {
+export interface RequestDeps extends MonitorDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly metrics: Metrics;
@@ -58,7 +59,7 @@ export class Requests implements AsyncDisposable {
     this.#deps = deps;
     this.#permits = new Semaphore(options.maxConcurrency, 10_000);
     this.#gate = new SlowDownGate(options, deps);
-    this.#outage = new OutageDetector(options, { clock: deps.clock, ping: (signal) => this.#ping(signal) });
+    this.#outage = new OutageDetector(options, { clock: deps.clock, tasks: deps.tasks, ping: (signal) => this.#ping(signal) });
     this.#sent = deps.metrics.counter(
       "gitaly_storage_requests_total",
       "Requests to the object store, by op (get, open, put, part, create, list, delete, copy) and outcome (ok, absent, created, occupied, unknown, or an error code).",

@@ -48,7 +48,11 @@ test.each([
     withDirectories: () => () => Promise.reject(new Error()),
   };
   await using pushHooks = new PushHooks({ ...shared, hooks, repositories });
-  await pushHooks.deliverPending(neverAborted);
+  const hasFailed = await pushHooks.task.runOnce().then(
+    () => false,
+    () => true,
+  );
+  expect(hasFailed).toBe(status >= 500);
   expect(reads).toBe(expected);
   expect(requester).toMatchObject({ client: "", repository: "a.git" });
 });

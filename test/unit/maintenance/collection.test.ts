@@ -34,6 +34,11 @@ test("a node collects its own pools, and a broken one does not keep it from the 
   expect(collected).toEqual(["a1", "a2", "a3"]);
 });
 
+test("the task fails only if no pool could be collected", async () => {
+  await garbageSweep(new SimClock(), ["a1", "a2"]).sweep.task.runOnce();
+  await expect(garbageSweep(new SimClock(), ["a1", "a2", "a3"]).sweep.task.runOnce()).rejects.toMatchObject({ code: "corrupt" });
+});
+
 test("the gauge shows what the last sweep could not account for", async () => {
   const { metrics, sweep } = garbageSweep(new SimClock());
   await sweep.sweep(neverAborted);

@@ -98,6 +98,25 @@ test("failures back off, which no wake-up shortens, and a success restores the i
   expect(scene.runs).toEqual([0, 300, 900, 2100, 3300, 13_300]);
 });
 
+test("a wake-up during a retry that succeeds is not lost", async () => {
+  const scene = start({ intervalMs: 10_000, firstDelayMs: 0, retry: { firstMs: 400, maxMs: 400 } });
+  scene.work = fail("no store");
+  await scene.clock.advance(100);
+  scene.work = () => {
+    scene.work = () => {};
+    scene.task.wake(50);
+  };
+  await scene.clock.advance(1000);
+  expect(scene.runs).toEqual([0, 300, 350]);
+});
+
+test("the schedule goes on after a caller of runOnce has given up", async () => {
+  const { task, clock, runs, log } = start();
+  await expect(task.runOnce(AbortSignal.abort(new Error("gone")))).rejects.toThrow("gone");
+  await clock.advance(1000);
+  expect([runs, log]).toEqual([[1000], []]);
+});
+
 test("a failure is logged once, again when the error changes, and so is the recovery", async () => {
   const scene = start({ failureLog: { level: "error", message: "garbage stays" } });
   for (const work of [fail("no store", { key: "a" }), fail("no store", { key: "b" }), () => {}]) {
@@ -113,11 +132,11 @@ test("the monitor names a task after three failures in a row that span ten secon
     [60_000, 2],
   ] as const) {
     const scene = start({ intervalMs });
-    scene.work = fail("no store");
+    scene.work = fail("no store", { answer: "HTTP 403" });
     await scene.clock.advance(quietRuns * intervalMs);
     expect(scene.tasks.problems).toEqual([]);
     await scene.clock.advance(intervalMs);
-    expect(scene.tasks.problems).toEqual([`sweep has failed ${quietRuns + 1} times in a row: no store`]);
+    expect(scene.tasks.problems).toEqual([`sweep has failed ${quietRuns + 1} times in a row: no store (HTTP 403)`]);
     scene.work = () => {};
     await scene.clock.advance(intervalMs);
     expect(scene.tasks.problems).toEqual([]);

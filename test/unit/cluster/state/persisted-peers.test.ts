@@ -41,7 +41,7 @@ test("the file lists at most sixteen live members of one cluster, and keeps the 
   await loop;
 });
 
-test("a failed write is logged once, and the next change is written", async () => {
+test("a failed write is logged once, and retried with backoff", async () => {
   const warnings: string[] = [];
   let live = ["a:1"];
   mkdirSync(join(dir, "peers.json"));
@@ -51,7 +51,7 @@ test("a failed write is logged once, and the next change is written", async () =
   expect(warnings).toHaveLength(1);
   rmdirSync(join(dir, "peers.json"));
   live = ["b:1"];
-  await clock.advance(1000);
+  await clock.advance(4000);
   expect(readPersistedPeers(dir, "c1")).toMatchObject({ gossip: ["b:1"] });
   stop.abort();
   await loop;

@@ -2,8 +2,7 @@ import { type ByteString, type Clock, sharedAbortController, startDeadline } fro
 import type { Logger } from "../../../../observability/index.ts";
 import { cacheKeyOf, LastCommitsCache, readCommits, readMailmap, toCommit } from "../../../../operations/read/index.ts";
 import type { Repositories, RepositoryVersion } from "../../../../repository/index.ts";
-import type { MonitorDeps } from "../../../../tasks/index.ts";
-import { TaskTracker } from "../../../../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../../../tasks/index.ts";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
 import { type FormattedCommit, formatCommit } from "../history/formatted-commit.ts";
 import type { RepositoryView } from "../repository-view.ts";
