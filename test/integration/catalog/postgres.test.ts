@@ -1,6 +1,6 @@
-import { isDeepStrictEqual } from "node:util";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 import {
+  type Clock,
   compareUtf8,
   defaultPlacement,
   neverAborted,
@@ -13,10 +13,12 @@ import { type CatalogEntry, type CatalogOptions, type CatalogToken, createCatalo
 import { createLoadBalancer } from "../../../src/db/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 import { until } from "../../support/base/until.ts";
 import { openDatabase } from "../../support/catalog/catalog-scene.ts";
 import { type PostgresCluster, startPostgresCluster } from "../../support/db/postgres-cluster.ts";
 import { startTcpFront } from "../../support/network/tcp-front.ts";
+import { SteppedTasks } from "../../support/tasks/step-tasks.ts";
 
 let cluster: PostgresCluster;
 
@@ -39,12 +41,15 @@ const entry = (fields: Partial<CatalogEntry>): CatalogEntry => ({
 async function open(
   options: Partial<CatalogOptions> = {},
   servers?: Pick<Parameters<typeof createLoadBalancer>[0], "primary" | "sticking">,
+  clock: Clock = systemClock,
 ) {
   const database = await createLoadBalancer(servers ?? { primary: cluster.primary.url, replicas: cluster.replicas.map((one) => one.url) });
-  const deps = { database: openDatabase(database), clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics };
+  const tasks = new SteppedTasks(clock);
+  const deps = { database: openDatabase(database), clock, tasks, random: systemRandom, logger: silentLogger, metrics: noMetrics };
   const catalog = await createCatalog({ maxRetryDelayMs: 200, healthIntervalMs: 100, ...options }, deps);
   return {
     catalog,
+    tasks,
     [Symbol.asyncDispose]: async () => {
       await catalog[Symbol.asyncDispose]();
       await database.close();
@@ -133,11 +138,16 @@ test("the newest generation wins whichever node writes first, and a late write d
 });
 
 test("every node learns soon where a repository is served, and forgets it with the setting or the repository", async () => {
-  await using one = await open({ placementIntervalMs: 20 });
-  await using two = await open({ placementIntervalMs: 20 });
+  await using one = await open({ healthIntervalMs: 5000 }, undefined, new SimClock());
+  await using two = await open({ healthIntervalMs: 5000 }, undefined, new SimClock());
   const path = "a.git";
-  const onBoth = (expected: Placement) =>
-    until("both nodes know it", () => [one, two].every(({ catalog }) => isDeepStrictEqual(catalog.placementOf(path), expected)));
+  const onBoth = async (expected: Placement) => {
+    for (const { tasks } of [one, two]) await tasks.advance(100);
+    await cluster.caughtUp();
+    // The longest time between two reads of the placements.
+    for (const { tasks } of [one, two]) await tasks.advance(6250);
+    expect([one, two].map(({ catalog }) => catalog.placementOf(path))).toEqual([expected, expected]);
+  };
   await onBoth(defaultPlacement);
   one.catalog.record(entry({ path, replicas: 3, placement: "only eu" }));
   await onBoth({ replicas: 3, zone: "eu", pinned: true, hotReplicas: 0 });
@@ -150,11 +160,15 @@ test("every node learns soon where a repository is served, and forgets it with t
 });
 
 test("a repository is hot for as long as one node says so, and as hot as the node says that wants the most", async () => {
-  await using one = await open({ placementIntervalMs: 20 });
-  await using two = await open({ placementIntervalMs: 20 });
+  await using one = await open();
+  await using two = await open();
   const { catalog } = one;
-  const isHot = (path: string, replicas: number) =>
-    until(`${path} has ${replicas}`, () => [one, two].every((node) => node.catalog.placementOf(path).hotReplicas === replicas));
+  const hotReplicas = async (path: string) => {
+    await catalog.flush(neverAborted);
+    await cluster.caughtUp();
+    for (const { tasks } of [one, two]) await tasks.runTask("placements");
+    return [one, two].map((node) => node.catalog.placementOf(path).hotReplicas);
+  };
   catalog.record(entry({ path: "b", repoId: "b", replicas: 2 }));
   await catalog.noteHeat(
     "n1",
@@ -166,19 +180,19 @@ test("a repository is hot for as long as one node says so, and as hot as the nod
     neverAborted,
   );
   await two.catalog.noteHeat("n2", [{ path: "b", replicas: 4 }], 60_000, neverAborted);
-  await isHot("a", 3);
-  await isHot("b", 5);
-  await until("the setting is known too", () => catalog.placementOf("b").replicas === 2);
+  expect(await hotReplicas("a")).toEqual([3, 3]);
+  expect(await hotReplicas("b")).toEqual([5, 5]);
+  expect(catalog.placementOf("b").replicas).toBe(2);
   // A push writes the row of the repository, and nothing about its heat.
   catalog.record(entry({ path: "b", repoId: "b", replicas: 2, generation: 2 }));
   await catalog.noteHeat("n1", [{ path: "a", replicas: 2 }], 60_000, neverAborted);
-  await isHot("a", 2);
-  await isHot("b", 4);
+  expect(await hotReplicas("a")).toEqual([2, 2]);
+  expect(await hotReplicas("b")).toEqual([4, 4]);
   // A node that has died says nothing more.
   await two.catalog.noteHeat("n2", [{ path: "b", replicas: 4 }], 50, neverAborted);
-  await isHot("b", 0);
+  await until("the heat has expired by the database's clock", async () => (await hotReplicas("b")).every((count) => count === 0));
   await catalog.noteHeat("n1", [], 60_000, neverAborted);
-  await isHot("a", 0);
+  expect(await hotReplicas("a")).toEqual([0, 0]);
 });
 
 test("nodes that start at once on an empty database create one schema", async () => {
@@ -246,17 +260,19 @@ test("a database that stops answering fails reads in time, turns health bad, and
   url.port = String(front.port);
   const sticking = { secret: "a secret for position tokens" };
   await using opened = await open({ readTimeoutMs: 2000, healthIntervalMs: 1000, closeTimeoutMs: 100 }, { primary: url.href, sticking });
-  const { catalog } = opened;
+  const { catalog, tasks } = opened;
   catalog.record(entry({}));
   await catalog.flush(neverAborted);
-  await until("the catalog is healthy", () => catalog.health.ok);
+  await tasks.idle();
+  expect(catalog.health.ok).toBe(true);
   front.swallow();
   // Without their own time limits these calls would wait 31 s for the statement, or for all attempts of a write.
   for (const read of [catalog.list({ prefix: "", after: "", limit: 9 }, neverAborted), catalog.find("a.git", neverAborted)]) {
     const failure = await failureOf(read);
     expect(failure).toMatchObject({ code: "database_unavailable", fields: { afterMs: 2000 }, retryAfterMs: 1000 });
   }
-  await until("health turns bad", () => !catalog.health.ok);
+  await expect(tasks.runTask("catalog_writer")).rejects.toMatchObject({ code: "database_unavailable" });
+  expect(catalog.health.ok).toBe(false);
   front.pass();
   await until("the catalog is healthy again", () => catalog.health.ok);
 
@@ -266,7 +282,8 @@ test("a database that stops answering fails reads in time, turns health bad, and
   expect(catalog.health.ok).toBe(false);
   front.pass();
   await catalog.flush(neverAborted);
-  await until("the catalog is healthy again", () => catalog.health.ok);
+  await tasks.idle();
+  expect(catalog.health.ok).toBe(true);
   expect(await catalog.find("a.git", neverAborted)).toMatchObject({ generation: 2 });
 }, 60_000);
 

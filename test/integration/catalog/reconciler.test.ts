@@ -2,10 +2,11 @@ import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
 import { Reconciler, type ReconcilerDeps, type ReconcilerOptions, type RepositorySource } from "../../../src/catalog/index.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
+import { HeldClock } from "../../support/base/held-clock.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
-import { until } from "../../support/base/until.ts";
 import { type CatalogScene, openCatalogScene } from "../../support/catalog/catalog-scene.ts";
 import { type PostgresCluster, startPostgresCluster } from "../../support/db/postgres-cluster.ts";
+import { SteppedTasks } from "../../support/tasks/step-tasks.ts";
 
 let cluster: PostgresCluster;
 let scene: CatalogScene;
@@ -26,12 +27,23 @@ afterAll(async () => await scene?.[Symbol.asyncDispose]());
 const clusterId = "0123456789abcdef0123456789abcdef";
 const sql = (text: string) => cluster.sql(cluster.primary, text);
 
-/** A node's reconciler with short intervals. Only the actions of a test make a comparison due. */
-const start = (node: string, options: Partial<ReconcilerOptions> = {}, deps: Partial<ReconcilerDeps> = {}) =>
-  new Reconciler(
-    { node, clusterId, intervalMs: 3_600_000, fullPassIntervalMs: 720 * 3_600_000, lookIntervalMs: 50, leaseMs: 5000, ...options },
-    { ...scene.parts, database: scene.database, source: scene.source, changes: scene.changes, ...deps },
+/** Real time, by which a request to compare is dated, but no look begins by itself. */
+function unscheduled(): HeldClock {
+  const clock = new HeldClock();
+  clock.hold((ms) => ms >= 500);
+  return clock;
+}
+
+/** A node's reconciler. Only the actions of a test make a comparison due. */
+function start(node: string, options: Partial<ReconcilerOptions> = {}, deps: Partial<ReconcilerDeps> = {}) {
+  const { clock = unscheduled() } = deps;
+  const tasks = new SteppedTasks(clock);
+  const reconciler = new Reconciler(
+    { node, clusterId, intervalMs: 3_600_000, fullPassIntervalMs: 720 * 3_600_000, ...options },
+    { ...scene.parts, database: scene.database, source: scene.source, changes: scene.changes, ...deps, clock, tasks },
   );
+  return Object.assign(reconciler, { tasks, look: () => tasks.runTask("catalog_reconciliation") });
+}
 
 /** The scene's source, which counts how often its names are listed. */
 function counted(onPages: () => unknown = () => {}): { source: RepositorySource; runs: number } {
@@ -49,7 +61,7 @@ function counted(onPages: () => unknown = () => {}): { source: RepositorySource;
   return counter;
 }
 
-const wholeIs = async () => (await sql("SELECT 1 FROM gitaly.reconciliation WHERE finished_at >= started_at")).length > 0;
+const hasFinished = async () => (await sql("SELECT 1 FROM gitaly.reconciliation WHERE finished_at >= started_at")).length > 0;
 const isListed = async () => JSON.stringify(await scene.listed()) === JSON.stringify(await scene.stored());
 
 test("a catalog that lost its rows is filled again without any action", async () => {
@@ -57,13 +69,18 @@ test("a catalog that lost its rows is filled again without any action", async ()
   await scene.push("b.git");
   await scene.remove("c.git");
   const metrics = createMetrics();
-  await using _node = start("n1", {}, { metrics });
-  await until("the catalog is whole", isListed);
-  await until("the run has ended", wholeIs);
+  await using node = start("n1", {}, { metrics, clock: new SimClock() });
+  await node.tasks.advance(3000);
+  expect(await scene.listed()).toEqual(await scene.stored());
+  expect(await hasFinished()).toBe(true);
   expect(await metrics.expose()).toMatch(/gitaly_cluster_catalog_reconciled_total\{result="added"\} 2/);
   expect(await metrics.expose()).toMatch(/gitaly_cluster_catalog_reconcile_age_seconds \d/);
+  // The database's time passes too, but less of it, so that the node's own start is no reason to compare again.
+  await node.tasks.advance(180_000);
+  await sql("UPDATE gitaly.reconciliation SET started_at = started_at - interval '30 s', finished_at = finished_at - interval '30 s'");
   await sql("DELETE FROM gitaly.repositories");
-  await until("the catalog is whole again", isListed);
+  await node.tasks.advance(45_000);
+  expect(await scene.listed()).toEqual(await scene.stored());
 });
 
 test("changes that a node never recorded are found on request: new repositories, pushes and removals; a row unknown to the store stays", async () => {
@@ -72,45 +89,44 @@ test("changes that a node never recorded are found on request: new repositories,
   catalog.record({ ...(await scene.push("a.git")), path: "unknown.git" });
   await catalog.flush(neverAborted);
   await using node = start("n1");
-  await until("the first run has ended", wholeIs);
+  await node.look();
   await scene.push("b.git");
   await scene.remove("c.git");
   await scene.create("d.git");
   node.ask();
-  await until("the removal is known", async () => (await scene.rowOf("c.git"))?.["removed"] === true);
-  await until("the new one is listed", async () => (await scene.rowOf("d.git")) !== undefined);
+  await node.look();
+  expect(await scene.rowOf("c.git")).toMatchObject({ removed: true });
   expect(await scene.listed()).toEqual([...(await scene.stored()), "unknown.git@2"].sort());
 });
 
 test("only one of many nodes compares, once per reason", async () => {
   await scene.create("a.git");
   // Without marks, each comparison lists the names.
-  const counter = Object.assign(counted(), { changes: { ...scene.changes, areComplete: () => false } });
-  await using _one = start("n1", {}, counter);
-  await using two = start("n2", {}, counter);
-  await using _three = start("n3", {}, counter);
-  await until("the first run has ended", wholeIs);
-  const [before] = await sql("SELECT started_at FROM gitaly.reconciliation");
+  const changes = { ...scene.changes, areComplete: () => false };
+  const counter = counted();
+  await using two = start("n2", {}, { source: counter.source, changes });
+  await using three = start("n3", {}, { source: counter.source, changes });
+  const othersLook = () => Promise.all([two.look(), three.look()]);
+  // The others look during the first node's comparison, and after it.
+  const first = counted(othersLook);
+  await using one = start("n1", {}, { source: first.source, changes });
+  await one.look();
+  await othersLook();
+  expect([first.runs, counter.runs, await hasFinished()]).toEqual([1, 0, true]);
   two.ask();
-  await until(
-    "a second run has begun",
-    async () => JSON.stringify(await sql("SELECT started_at FROM gitaly.reconciliation")) !== JSON.stringify([before]),
-  );
-  await until("it has ended", wholeIs);
-  expect(counter.runs).toBe(2);
+  for (const node of [one, three, two, one, three, two]) await node.look();
+  expect([first.runs, counter.runs, await hasFinished()]).toEqual([1, 1, true]);
 });
 
 test("another node takes over when the lease of a node that died during a comparison has expired", async () => {
   await scene.create("a.git");
-  await sql(`INSERT INTO gitaly.reconciliation VALUES (true, '${clusterId}', 'dead', now() + interval '4 s', now(), NULL)`);
-  const [held] = await sql("SELECT held_until FROM gitaly.reconciliation");
-  let begunAt: unknown;
-  const counter = counted(async () => {
-    [{ begunAt }] = (await sql('SELECT now() AS "begunAt"')) as [{ begunAt: unknown }];
-  });
-  await using _node = start("n1", {}, counter);
-  await until("the catalog is whole", isListed);
-  expect(Number(begunAt)).toBeGreaterThanOrEqual(Number(held?.["held_until"]));
+  await sql(`INSERT INTO gitaly.reconciliation VALUES (true, '${clusterId}', 'dead', now() + interval '1 hour', now(), NULL)`);
+  await using node = start("n1");
+  await node.look();
+  expect(await scene.listed()).toEqual([]);
+  await sql("UPDATE gitaly.reconciliation SET held_until = now()");
+  await node.look();
+  expect(await scene.listed()).toEqual(await scene.stored());
 });
 
 test("the catalog of another cluster is not changed, and a warning is logged", async () => {
@@ -120,25 +136,26 @@ test("the catalog of another cluster is not changed, and a warning is logged", a
   const logger = { ...silentLogger, warn: (message: string) => void warnings.push(message) };
   await using node = start("n1", {}, { logger });
   node.ask();
-  await until("a warning is logged", () => warnings.length > 0);
+  await node.look();
   expect(warnings[0]).toMatch(/another cluster/);
   expect(await scene.listed()).toEqual([]);
 });
 
 test("the catalog is compared after an outage of the database, since changes may have been dropped", async () => {
   await scene.create("a.git");
-  await using _node = start("n1");
-  await until("the first run has ended", wholeIs);
   const warnings: string[] = [];
+  await using node = start("n1", {}, { logger: { ...silentLogger, warn: (message: string) => void warnings.push(message) } });
+  await node.look();
   await cluster.primary.stop();
   try {
-    await using _other = start("n2", {}, { logger: { ...silentLogger, warn: (message: string) => void warnings.push(message) } });
     await scene.create("b.git");
-    await until("a node has noticed the outage", () => warnings.length > 0, 60_000);
+    await expect(node.look()).rejects.toThrow();
+    expect(warnings).toEqual([expect.stringContaining("cannot compare the catalog")]);
   } finally {
     await cluster.primary.start();
   }
-  await until("the repository created meanwhile is listed", isListed, 60_000);
+  await node.look();
+  expect(await scene.listed()).toEqual(await scene.stored());
 });
 
 /** A reconciler whose loop never runs, and for which a comparison is always due. */

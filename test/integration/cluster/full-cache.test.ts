@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 import { smallDisk, smallDiskMissing } from "../../support/base/small-disk.ts";
-import { until } from "../../support/base/until.ts";
 import { git } from "../../support/git/stock-git.ts";
 import { ask } from "../../support/http/http-ask.ts";
 import { peerSuite } from "../../support/project/peer-suite.ts";
@@ -12,6 +12,8 @@ import { ServerFixture, type ServerNode } from "../../support/server/server-fixt
 
 const { missing } = peerSuite("a small disk for the cache", smallDiskMissing());
 const mib = 1024 ** 2;
+/** The longest time between two checks of the cache. */
+const checkMs = 4400;
 
 const readiness = (node: ServerNode) => ask(Number(node.server.info.http.split(":").at(-1)), "/-/ready");
 
@@ -25,21 +27,26 @@ test.skipIf(missing !== undefined)(
   async () => {
     await using disk = await smallDisk(160 * mib);
     await using nodes = await ServerFixture.open();
-    const one = await nodes.start("n1", { "node-name": "n1" });
+    const clock = new SimClock();
+    const one = await nodes.start("n1", { "node-name": "n1" }, { clock });
     await one.server.whenReady(neverAborted);
     const join2 = { "node-name": "n2", "join-addr": [`http://${one.server.info.grpc}`] };
     const two = await nodes.start("n2", join2, {
+      clock,
       env: { GITALY_CACHE_DIR: join(disk.path, "cache"), GITALY_CACHE_MIN_FREE_BYTES: "20MiB" },
     });
     await two.server.whenReady(neverAborted);
     await using client = new GitalyClient({ addresses: two.server.info.grpc });
-    await until("both nodes own repositories", async () => Object.values(await weights(client)).join() === "1,1");
+    await two.advance(1000);
+    expect(await weights(client)).toEqual({ n1: 1, n2: 1 });
     expect((await readiness(two)).status).toBe(200);
 
     // Another program fills the disk.
     const filler = join(disk.path, "filler");
     writeFileSync(filler, Buffer.alloc(145 * mib));
-    await until("the full node has left the ring", async () => (await weights(client))["n2"] === 0);
+    // After the check, the node needs a fresh response from its peer.
+    await two.advance(checkMs + 5000);
+    expect(await weights(client)).toEqual({ n1: 1, n2: 0 });
     expect(await readiness(two)).toMatchObject({ status: 503, body: expect.stringContaining("the cache's disk has room for 0 MiB") });
     const { checks, siteCount } = await client.cluster.status({});
     expect(siteCount).toBe(1);
@@ -55,7 +62,11 @@ test.skipIf(missing !== undefined)(
     }
 
     rmSync(filler);
-    await until("the node owns repositories again", async () => (await weights(client))["n2"] === 1);
+    // It must be healthy for ten seconds first.
+    await two.advance(9000);
+    expect(await weights(client)).toEqual({ n1: 1, n2: 0 });
+    await two.advance(checkMs + 3000);
+    expect(await weights(client)).toEqual({ n1: 1, n2: 1 });
     expect((await readiness(two)).status).toBe(200);
   },
 );
@@ -74,6 +85,7 @@ test.skipIf(missing !== undefined)(
     await client.repository.createRepository({ repository: { storageName: "default", relativePath: "small.git" } });
     await git("clone", "-q", `http://${node.server.info.http}/small.git`, join(nodes.root, "clone"));
     disk.resize(300 * mib);
-    await until("the node is ready", async () => (await readiness(node)).status === 200);
+    await node.runTask("cache_check");
+    expect((await readiness(node)).status).toBe(200);
   },
 );

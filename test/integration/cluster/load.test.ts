@@ -4,6 +4,7 @@ import { MemberViews } from "../../../src/cluster/membership/member-view.ts";
 import { Membership } from "../../../src/cluster/membership/membership.ts";
 import { createMember } from "../../../src/gossip/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 import { until } from "../../support/base/until.ts";
 import { ServerFixture } from "../../support/server/server-fixture.ts";
 
@@ -50,7 +51,8 @@ test("the other nodes hear how busy a node is, and compute their ring with its s
 
 test("a node measures its load from its start on", async () => {
   await using nodes = await ServerFixture.open();
-  const node = await nodes.start("n1", {}, { env: { GITALY_CLUSTER_WEIGHT: "3" } });
-  await until("the node reports its CPU load", async () => (await node.metrics()).includes('gitaly_cluster_load_part{part="processor"}'));
+  const node = await nodes.start("n1", {}, { clock: new SimClock(), env: { GITALY_CLUSTER_WEIGHT: "3" } });
+  await node.advance(2200);
+  expect(await node.metrics()).toContain('gitaly_cluster_load_part{part="processor"}');
   expect(await node.metrics()).toContain("gitaly_cluster_weight 3\n");
 });

@@ -1,19 +1,25 @@
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 import { git } from "../../support/git/stock-git.ts";
 import { reserveAddress, reservePort } from "../../support/network/reserved-port.ts";
 import { gitaly } from "../../support/server/gitaly-process.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
+/** Several rounds of gossip, each of which reaches all nodes of so small a cluster. */
+const gossipMs = 1000;
+
 let nodes: ServerFixture;
+let clock: SimClock;
 beforeEach(async () => {
+  clock = new SimClock();
   nodes = await ServerFixture.open();
   return () => nodes[Symbol.asyncDispose]();
 });
 
 async function start(name: string, flags: Record<string, string> = {}, env: Record<string, string> = {}): Promise<ServerNode> {
-  const node = await nodes.start(name, { "node-name": name, "object-storage": `file://${nodes.root}/store`, ...flags }, { env });
+  const node = await nodes.start(name, { "node-name": name, "object-storage": `file://${nodes.root}/store`, ...flags }, { env, clock });
   await node.server.whenReady(neverAborted);
   return node;
 }
@@ -45,21 +51,22 @@ test("nodes that start before the first one, and join through each other, inheri
   const third = await start("c", { "join-addr": `http://${second.server.info.grpc}` });
   expect((await viewOf(third)).ring).toEqual([1, "0"]);
   const first = await start("a", { "listen-addr": address }, ring);
+  // The second node tries its join address again by itself.
+  await first.advance(5000);
   for (const node of [first, second, third]) {
-    await expect.poll(() => viewOf(node)).toMatchObject({ ring: inherited, siteCount: 3, membership: { ok: true }, notes: ["", "", ""] });
+    expect(await viewOf(node)).toMatchObject({ ring: inherited, siteCount: 3, membership: { ok: true }, notes: ["", "", ""] });
   }
 });
 
 test("nodes whose ring settings differ keep them, and say so in status and members", async () => {
   const first = await start("a");
   const second = await start("b", { "join-addr": `http://${first.server.info.grpc}` }, { GITALY_CLUSTER_REPLICAS: "3" });
-  await expect
-    .poll(() => viewOf(first))
-    .toMatchObject({
-      ring: [1, "0"],
-      notes: ["", "cluster.replicas differs: 3, here 1"],
-      membership: { ok: false, message: "cluster.replicas is 3 on b and 1 here, so the rings differ; set the same on every node" },
-    });
+  await first.advance(gossipMs);
+  expect(await viewOf(first)).toMatchObject({
+    ring: [1, "0"],
+    notes: ["", "cluster.replicas differs: 3, here 1"],
+    membership: { ok: false, message: "cluster.replicas is 3 on b and 1 here, so the rings differ; set the same on every node" },
+  });
   expect((await viewOf(second)).membership).toMatchObject({ ok: false });
 });
 
@@ -67,7 +74,8 @@ test("a node joins through another loopback address with the same port", async (
   const port = await reservePort();
   const first = await start("a", { "listen-addr": `127.0.0.41:${port}` });
   await start("b", { "listen-addr": `127.0.0.42:${port}`, "join-addr": `http://127.0.0.41:${port}` });
-  await expect.poll(() => viewOf(first)).toMatchObject({ siteCount: 2 });
+  await first.advance(gossipMs);
+  expect(await viewOf(first)).toMatchObject({ siteCount: 2 });
 });
 
 test("a node with the name of the one behind its join address does not start", async () => {
@@ -91,7 +99,8 @@ const named = { GITALY_CLUSTER_STORAGE_NAME: "gossip" };
 test("a cluster serves and routes its storage under the configured name, for clients and commands", async () => {
   const first = await start("a", {}, named);
   await start("b", { "join-addr": `http://${first.server.info.grpc}` }, named);
-  await expect.poll(() => viewOf(first)).toMatchObject({ siteCount: 2, membership: { ok: true } });
+  await first.advance(gossipMs);
+  expect(await viewOf(first)).toMatchObject({ siteCount: 2, membership: { ok: true } });
   const at = ["--addr", `http://${first.server.info.grpc}`];
   for (const command of [["repo", "create"], ["repo", "warm"], ["route"]]) {
     expect(await gitaly([...command, "a.git", ...at])).toMatchObject({ code: 0 });
@@ -116,5 +125,6 @@ test("nodes that meet later report that their storage names differ", async () =>
   const second = await start("b", { "join-addr": `http://${address}` });
   await start("a", { "listen-addr": address }, named);
   const membership = { ok: false, message: expect.stringContaining("cluster.storage_name is gossip on a and default here") };
-  await expect.poll(() => viewOf(second)).toMatchObject({ membership });
+  await second.runTask("join");
+  expect(await viewOf(second)).toMatchObject({ membership });
 });

@@ -1,7 +1,8 @@
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { neverAborted } from "../../../src/base/index.ts";
+import { type Clock, neverAborted, systemClock } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
+import { HeldClock } from "../../support/base/held-clock.ts";
 import { readAll } from "../../support/base/read-all.ts";
 import { until } from "../../support/base/until.ts";
 import { git } from "../../support/git/stock-git.ts";
@@ -17,8 +18,8 @@ afterEach(() => nodes[Symbol.asyncDispose]());
 const paths = Array.from({ length: 16 }, (_, i) => `group/${i}.git`);
 const repositoryAt = (relativePath: string) => ({ storageName: "default", relativePath });
 const clientOf = (node: ServerNode) => new GitalyClient({ addresses: `grpc://${node.server.info.grpc}` });
-const start = (name: string, via?: ServerNode, env: Record<string, string> = {}) =>
-  nodes.start(name, { "node-name": name, ...(via && { "join-addr": `http://${via.server.info.grpc}` }) }, { env });
+const start = (name: string, via?: ServerNode, env: Record<string, string> = {}, clock: Clock = systemClock) =>
+  nodes.start(name, { "node-name": name, ...(via && { "join-addr": `http://${via.server.info.grpc}` }) }, { env, clock });
 
 /** Starts a node that has repositories with one commit each. Returns the commit. */
 async function startWithRepositories(): Promise<{ readonly node: ServerNode; readonly oid: string }> {
@@ -83,9 +84,13 @@ test("a node that joins has what it owns from the first moment, and before it le
 
 test("while a node warms up it serves calls, others show how far it is and serve on, and it never waits for ever", async () => {
   const { node: n1, oid } = await startWithRepositories();
+  // No other timer of a node has this duration.
+  const timeoutMs = 4002;
   // After the first repository, this speed asks for a pause of minutes.
-  const slow = { GITALY_CLUSTER_WARM_UP_RATE: "1", GITALY_CLUSTER_WARM_UP_PARALLEL: "1", GITALY_CLUSTER_WARM_UP_TIMEOUT: "4s" };
-  const n2 = await start("n2", n1, slow);
+  const slow = { GITALY_CLUSTER_WARM_UP_RATE: "1", GITALY_CLUSTER_WARM_UP_PARALLEL: "1", GITALY_CLUSTER_WARM_UP_TIMEOUT: `${timeoutMs}ms` };
+  const clock = new HeldClock();
+  clock.hold((ms) => ms === timeoutMs);
+  const n2 = await start("n2", n1, slow, clock);
   await using client = clientOf(n2);
   const statusOf = async () => await client.cluster.status({});
   const warming = expect.stringMatching(/^1 of \d+ repositories fetched$/);
@@ -106,6 +111,7 @@ test("while a node warms up it serves calls, others show how far it is and serve
   expect(new Set((await owners(n1)).values())).toEqual(new Set(["n1"]));
   expect(await readFrom(n2)).toEqual(new Set([oid]));
   await git("clone", "-q", `http://${n2.server.info.http}/${paths[0]}`, join(nodes.root, "clone"));
+  clock.release();
   await n2.server.whenReady(neverAborted);
   expect((await statusOf()).state).toBe("ready");
   expect(n2.log.some((line) => line.includes("before its warm-up is complete"))).toBe(true);

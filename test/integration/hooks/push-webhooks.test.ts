@@ -1,12 +1,11 @@
 import { createHmac } from "node:crypto";
-import { readdir, readFile, rename, rm, symlink, writeFile } from "node:fs/promises";
+import { readdir, rename, rm, symlink, writeFile } from "node:fs/promises";
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { neverAborted } from "../../../src/base/index.ts";
+import { neverAborted, systemClock } from "../../../src/base/index.ts";
 import { readAll } from "../../support/base/read-all.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
-import { until } from "../../support/base/until.ts";
 import { pusher } from "../../support/hooks/hook-scenes.ts";
 import { listenHttp } from "../../support/http/stub-http.ts";
 import { repositoryScenes } from "../../support/repository/repository-scenes.ts";
@@ -28,9 +27,12 @@ let calls: { readonly body: Call; readonly text: string; readonly headers: Incom
 let answer: (call: Call, response: ServerResponse) => void;
 const say = (response: ServerResponse, verdict: object) => response.end(JSON.stringify({ version: 1, result: "allow", ...verdict }));
 
+let skippedMs = 0;
+const clock = { ...systemClock, now: () => systemClock.now() + skippedMs };
+
 const start = (timeoutMs = 20_000) => {
   const urls = { "pre-receive": `${hook.url}/ask`, update: `${hook.url}/ask`, "post-receive": `${hook.url}/tell` };
-  return startStandaloneNode(dir.path, { caller: pusher, hooks: { timeoutMs, webhooks: { urls, secret } } });
+  return startStandaloneNode(dir.path, { clock, caller: pusher, hooks: { timeoutMs, webhooks: { urls, secret } } });
 };
 
 beforeAll(async () => {
@@ -131,14 +133,10 @@ test("a push is refused in time if the webhook hangs", async () => {
   node = await start();
 });
 
-/** Stops the node, and waits until each notice's backoff is over. Otherwise the next node may skip it in its first round. */
+/** Stops the node, and skips the backoff of each notice. Otherwise the next node may pass over it in its first round. */
 async function stopUntilDue(): Promise<void> {
   await node[Symbol.asyncDispose]();
-  const notices = join(node.root, "+gitaly", "notices");
-  for (const name of await readdir(notices)) {
-    const { writtenAtMs, toldAtMs = writtenAtMs } = JSON.parse(await readFile(join(notices, name), "utf8"));
-    await until("the notice is due", () => Date.now() - toldAtMs > toldAtMs - writtenAtMs);
-  }
+  skippedMs += 600_000;
 }
 
 test("a webhook that could not hear of a push is told again", async () => {
@@ -150,7 +148,7 @@ test("a webhook that could not hear of a push is told again", async () => {
   calls = [];
   answer = (_call, response) => say(response, {});
   node = await start();
-  await until("the webhook has heard", () => calls.length > 0);
+  await node.tasks.idle();
   expect(calls[0]?.body).toMatchObject({ moment: "post-receive", repository: s.path, user: "ann", refs: [{ new: oid }] });
 });
 
@@ -201,7 +199,7 @@ test("a push whose repository is damaged does not keep a webhook from hearing of
   calls = [];
   answer = (_call, response) => say(response, {});
   node = await start();
-  await until("the webhook has heard", () => calls.length > 0);
+  await node.tasks.idle();
   expect(calls.map(({ body }) => body["repository"])).toEqual([sound.path]);
 });
 

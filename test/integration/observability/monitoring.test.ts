@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../../src/base/index.ts";
-import { until } from "../../support/base/until.ts";
 import { groupsIn, metricsIn } from "../../support/observability/promql-names.ts";
 import { ServerFixture } from "../../support/server/server-fixture.ts";
 
@@ -35,8 +34,9 @@ test("a node has every metric that alerts and dashboard ask for, with these labe
   await using nodes = await ServerFixture.open();
   const node = await nodes.start("n1");
   // The database is opened in the background.
-  await until("the database metrics exist", async () => (await node.metrics()).includes("dblb_primaries"));
+  await node.idle();
   const page = await node.metrics();
+  expect(page).toContain("dblb_primaries");
   const served = new Set([...page.matchAll(/^# TYPE (\w+) /gm)].map(([, name]) => name));
   const unknown = expressions.flatMap(({ where, expr }) => {
     const metrics = metricsIn(expr);

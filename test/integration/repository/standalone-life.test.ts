@@ -1,11 +1,10 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
-import { until } from "../../support/base/until.ts";
 import { named, type StandaloneNode, startStandaloneNode } from "../../support/repository/standalone-node.ts";
 
 let dir: Awaited<ReturnType<typeof tempDir>>;
@@ -50,11 +49,12 @@ test("the files of a removed repository are deleted, also those that a crash lef
   const tmp = join(node.root, "+gitaly/tmp");
   await node.repositories.create(named("gone.git"), options, neverAborted);
   await node.repositories.remove(named("gone.git"), neverAborted);
-  await until("the removed repository is deleted", () => readdirSync(tmp).length === 0);
+  await node.tasks.idle();
+  expect(readdirSync(tmp)).toEqual([]);
   mkdirSync(join(tmp, "removed-by-a-dead-node/objects"), { recursive: true });
   mkdirSync(join(tmp, "create-by-a-living-one"));
   await using next = await startStandaloneNode(dir.path);
-  await until("the leftovers are deleted", () => !existsSync(join(tmp, "removed-by-a-dead-node")));
+  await next.tasks.idle();
   expect(readdirSync(tmp)).toEqual(["create-by-a-living-one"]);
   expect(next.repositories.checks).toEqual([{ name: "storage default", ok: true, message: "" }]);
 });

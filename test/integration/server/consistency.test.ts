@@ -35,11 +35,14 @@ async function twoNodes(
 const clientOf = (node: ServerNode, consistency = "") => new GitalyClient({ addresses: `http://${node.server.info.grpc}`, consistency });
 
 /** A repository that both nodes' replicas list, so that the schema is there and nothing waits to be written. */
-async function settled(one: ServerNode, two: ServerNode): Promise<void> {
+async function settled(database: PostgresCluster, one: ServerNode, two: ServerNode): Promise<void> {
   await using writing = clientOf(one);
   await using reading = clientOf(two);
   await writing.repository.createRepository({ repository: repository("before.git") }, { metadata: here });
-  await until("the first repository is listed", async () => (await listed(reading).catch((): string[] => [])).includes("before.git"));
+  await Promise.all([one.idle(), two.idle()]);
+  await one.runTask("catalog_writer");
+  await database.caughtUp();
+  expect(await listed(reading)).toEqual(["before.git"]);
 }
 
 test("a client sees its own write through any node while replicas lag, also after a redirect and while secrets are replaced, and other clients do not wait", async () => {
@@ -48,7 +51,7 @@ test("a client sees its own write through any node while replicas lag, also afte
   const secrets = ["the old secret of the cluster", "the new secret of the cluster"];
   const token = (given: readonly string[]) => ({ GITALY_DATABASE_STICKING_STORE: "token", GITALY_DATABASE_STICKING_SECRET: given.join() });
   const [one, two] = await twoNodes(nodes, database, [token(secrets), token([...secrets].reverse())]);
-  await settled(one, two);
+  await settled(database, one, two);
   const [replica] = database.replicas;
   if (!replica) throw new Error("no replica");
   await database.caughtUp();
@@ -110,7 +113,7 @@ test("the operator limits the lag, a caller may accept older answers, an invalid
     GITALY_DATABASE_OVERLOAD_ADAPTIVE: "false",
   };
   const [one, two] = await twoNodes(nodes, database, [strict, { ...strict, GITALY_DATABASE_OVERLOAD_FLEET_WIDE: "true" }]);
-  await settled(one, two);
+  await settled(database, one, two);
   const budgetOf = async (node: ServerNode) => /^dblb_fallback_per_second (\S+)$/m.exec(await node.metrics())?.[1];
   expect(await budgetOf(one)).toBe("1000");
   expect(await budgetOf(two)).toBe("500");

@@ -28,7 +28,10 @@ test("listings and creates work while the external primary is down, and the cata
   // Two hops already: neither node redirects the call.
   const here = { metadata: { "gitaly-redirect-hops": "2" } };
   await writing.repository.createRepository({ repository: repository("before.git") }, here);
-  await until("before.git is listed", async () => (await listed(reading).catch((): string[] => [])).includes("before.git"));
+  await nodes.idle();
+  await writer.runTask("catalog_writer");
+  await database.caughtUp();
+  expect(await listed(reading)).toEqual(["before.git"]);
 
   const role = (path: string) => fetch(`http://${reader.server.info.http}${path}`);
   expect(await role(`/primary?server=127.0.0.1:${database.primary.port}`)).toMatchObject({ status: 200 });

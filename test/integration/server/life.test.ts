@@ -175,9 +175,9 @@ test.each(["--listen-addr", "--http-addr", "--gossip-addr"])(
   async (flag) => {
     await using taken = await listenAnywhere();
     const flags = { [flag.slice(2)]: `127.0.0.1:${taken.port}` };
-    const failing = nodes.start("n1", flags).then(({ server }) => server.whenReady(neverAborted));
+    const failing = nodes.start("n1", flags).then(({ server }) => server.whenReady(neverAborted).finally(() => server.closed));
     expect(await failureOf(failing)).toMatchObject({ code: "failed_precondition", message: "the listener's port is taken" });
-    await until("the lock file is removed", () => !existsSync(join(nodes.root, "n1", "lock")));
+    expect(existsSync(join(nodes.root, "n1", "lock"))).toBe(false);
   },
 );
 

@@ -61,7 +61,8 @@ test.each<[string, Env, (node: ServerNode) => string, RegExp]>([
 test("a node that was in the cluster before does not come back with another token, with a join address or without", async () => {
   const first = await ready("n1", token("one"));
   const second = await ready("n2", token("one"), grpc(first));
-  await until("the second node has saved its peers", () => existsSync(join(second.dataDir, "peers.json")));
+  await second.runTask("peer_list");
+  expect(existsSync(join(second.dataDir, "peers.json"))).toBe(true);
   await second.server.drain();
   const again = await nodes.start("n2", { "join-addr": [grpc(first)] }, { env: token("two") });
   expect((await failureOf(again.server.closed)).code).toBe("permission_denied");

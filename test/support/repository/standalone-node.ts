@@ -1,6 +1,6 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { type Caller, neverAborted, type RepositoryName, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { type Caller, type Clock, neverAborted, type RepositoryName, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { createGit, type Git, type GitOptions } from "../../../src/git/index.ts";
 import { Hooks, type HooksOptions } from "../../../src/hooks/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../../../src/observability/index.ts";
@@ -8,12 +8,14 @@ import { postJson } from "../../../src/policy/auth/index.ts";
 import type { Repositories } from "../../../src/repository/index.ts";
 import { createSmartHttp } from "../../../src/repository/smart-http.ts";
 import { StandaloneRepositories } from "../../../src/repository/standalone/standalone-repositories.ts";
+import { SteppedTasks } from "../tasks/step-tasks.ts";
 import { startSmartHttpFront } from "./smart-http-front.ts";
 
 /** Repositories on a plain disk, behind an HTTP front for stock git. */
 export interface StandaloneNode extends AsyncDisposable {
   readonly repositories: Repositories;
   readonly git: Git;
+  readonly tasks: SteppedTasks;
   /** The directory of the only storage. */
   readonly root: string;
   readonly url: string;
@@ -24,6 +26,7 @@ export async function startStandaloneNode(
   dir: string,
   options: {
     readonly git?: Partial<GitOptions>;
+    readonly clock?: Clock;
     readonly logger?: Logger;
     readonly hooks?: Partial<HooksOptions>;
     readonly caller?: Caller;
@@ -31,7 +34,9 @@ export async function startStandaloneNode(
     readonly onRefTransaction?: () => void;
   } = {},
 ): Promise<StandaloneNode> {
-  const shared = { clock: systemClock, random: systemRandom, logger: options.logger ?? silentLogger };
+  const { clock = systemClock } = options;
+  const tasks = new SteppedTasks(clock);
+  const shared = { clock, tasks, random: systemRandom, logger: options.logger ?? silentLogger };
   const root = join(dir, "storage");
   await mkdir(root, { recursive: true });
   const git = await createGit(options.git ?? {}, { ...shared, metrics: noMetrics });
@@ -56,6 +61,7 @@ export async function startStandaloneNode(
   return {
     repositories,
     git,
+    tasks,
     root,
     url: front.url,
     [Symbol.asyncDispose]: async () => {

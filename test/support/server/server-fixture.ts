@@ -11,8 +11,9 @@ import { defaultManagedStoreOptions, ManagedStore } from "../../../src/storage/m
 import { SimClock } from "../base/sim-clock.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import { configInput } from "../config/config-input.ts";
+import { advance, runTask, whenIdle } from "../tasks/step-tasks.ts";
 import { removeDataDirs, withoutDatabase } from "./gitaly-process.ts";
-import { advance, runTask, whenIdle, whileTimePasses } from "./step-node.ts";
+import { nodeOf, whileTimePasses, workOn } from "./step-node.ts";
 
 /** A node that waited for this database to come back would seldom be idle. */
 const absentDatabase = { ...withoutDatabase, GITALY_DATABASE_PRIMARY_ATTEMPTS: "1" };
@@ -127,15 +128,15 @@ export class ServerFixture implements AsyncDisposable {
       readyFile: join(this.root, `${name}.ready`),
       log: lines,
       metrics: () => metrics.expose(),
-      idle: () => whenIdle([server]),
-      runTask: (task) => runTask(server, task),
-      advance: (ms) => advance(overrides.clock, ms, this.#servers),
+      idle: () => whenIdle(workOn([server])),
+      runTask: (task) => runTask(nodeOf(server).tasks, task, workOn([server])),
+      advance: (ms) => advance(overrides.clock, ms, workOn(this.#servers)),
     };
   }
 
   /** Resolves when all nodes are idle at the same time. */
   idle(): Promise<void> {
-    return whenIdle(this.#servers);
+    return whenIdle(workOn(this.#servers));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
