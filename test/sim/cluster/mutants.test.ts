@@ -11,4 +11,4 @@ const withoutOutbox: Mutant = {
   edits: [edit("../hooks/push-hooks.ts", "await repositories.outbox.put(entry, signal);", "")],
 };
 
-testMutants([...leaseMutants, withoutOutbox], { simulator: "cluster", count: 300, fromStart: sized({ ci: false, soak: true }) });
+testMutants([...leaseMutants, withoutOutbox], { simulator: "cluster", count: 300, earlierSeeds: sized({ ci: 0, soak: 600 }) });

@@ -2,4 +2,4 @@ import { sized } from "../../support/project/soak.ts";
 import { mutants } from "./mutants.ts";
 import { testMutants } from "./test-mutants.ts";
 
-testMutants(mutants, { count: 10_000, fromStart: sized({ ci: false, soak: true }) });
+testMutants(mutants, { count: 10_000, earlierSeeds: sized({ ci: 0, soak: 600 }) });

@@ -11,12 +11,12 @@ import { applyEdits, copyProject } from "./mutated-project.ts";
 const timeoutMs = 600_000;
 
 interface Search extends Pick<HistoryJob, "simulator" | "count"> {
-  /** Whether to start at seed 1, instead of the seed that is known to show the mutant. */
-  readonly fromStart: boolean;
+  /** How many seeds before the one that is known to show a mutant the search begins. */
+  readonly earlierSeeds: number;
 }
 
 /** Declares a test for each mutant: a history must show its fault. */
-export function testMutants(mutants: readonly Mutant[], { fromStart, ...search }: Search): void {
+export function testMutants(mutants: readonly Mutant[], { earlierSeeds, ...search }: Search): void {
   let dir: Awaited<ReturnType<typeof tempDir>>;
 
   beforeAll(async () => {
@@ -29,7 +29,7 @@ export function testMutants(mutants: readonly Mutant[], { fromStart, ...search }
     const undo = applyEdits(dir.path, edits);
     try {
       const program = pathToFileURL(join(dir.path, "test/sim/storage/history-worker.main.ts"));
-      const job: HistoryJob = { ...search, seed: fromStart ? 1 : seed, theme };
+      const job: HistoryJob = { ...search, seed: Math.max(1, seed - earlierSeeds), theme };
       const results: HistoryJobResult[] = [];
       await runJobs<HistoryJob, HistoryJobResult>(program, [job], 1, (result) => void results.push(result));
       expect(results[0]?.failure?.split("\n")[0]).toMatch(shows);
