@@ -11,7 +11,6 @@ export { LinkedPacks } from "./clustered/linked-packs.ts";
 export { findRecentlyUsed, type IsWanted, type RecentlyUsedDeps } from "./clustered/recently-used.ts";
 export { type CopyHolder, recordsLostToStore } from "./clustered/repair/copy-holders.ts";
 export { createRepositorySource } from "./clustered/repository-source.ts";
-export type { OutboxCluster } from "./clustered/stored-outbox.ts";
 export { type HookFile, maxHookBytes, maxHookFiles } from "./custom-hooks/custom-hooks.ts";
 export { filesBelow, totalBytes } from "./files-below.ts";
 export type { Generations, RepositoryChange } from "./generations.ts";

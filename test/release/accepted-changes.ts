@@ -1,6 +1,6 @@
 /**
  * Differences from a release that the comparison reports and that stay, each with its reason. A new refusal also belongs in
- * docs/guides/upgrading.md. No command writes this list.
+ * CHANGELOG.md. No command writes this list.
  */
 export const acceptedChanges: Readonly<Record<string, string>> = {
   "ClientDeps.connect: may now be undefined": "8a084eb4's programs build these options without it, and `any` would untype its parameter",
