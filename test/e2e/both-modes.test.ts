@@ -190,7 +190,7 @@ const calls: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
       return found;
     };
     // In a cluster the list comes from the catalog, whose database starts in the background.
-    await expect.poll(() => paths().catch(String), { timeout: 60_000 }).toEqual([repository.relativePath]);
+    await expect.poll(() => paths().catch(String)).toEqual([repository.relativePath]);
   },
   "gitaly.RepositoryService/CreateFork": async ({ client, tip }) => {
     const fork = { ...repository, relativePath: "rpc/fork.git" };
@@ -370,7 +370,7 @@ describe.each(Object.keys(modes) as (keyof typeof modes)[])("%s", (mode) => {
     expect((await git("ls-remote", `http://${facts.http}/cli/b.git`, "refs/heads/main")).slice(0, 40)).toBe(scene.tip);
     expect(await json("repo", "set", "cli/a.git", "--default-branch", "main")).toMatchObject({ branch_exists: false });
     const list = () => json<{ relative_path: string }[]>("repo", "list", "--prefix", "cli/");
-    await expect.poll(async () => (await list()).map((row) => row.relative_path), { timeout: 20_000 }).toEqual(["cli/a.git", "cli/b.git"]);
+    await expect.poll(async () => (await list()).map((row) => row.relative_path)).toEqual(["cli/a.git", "cli/b.git"]);
     await run("repo", "rm", "cli/a.git", "--yes");
     expect(await runGit(["ls-remote", made.url])).toMatchObject({
       code: 128,

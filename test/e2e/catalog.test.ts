@@ -44,7 +44,7 @@ test("gitaly catalog rebuild restores rows that a running cluster's database los
   makeHistory(source, 5);
   await git("-C", source, "push", "--quiet", cluster.url(node, "a.git"), "--all");
   const whole = [expect.stringMatching(/^a\.git 2 [1-9]/), "b/c.git 1 0"];
-  await expect.poll(() => listed(cluster, node), { timeout: 20_000 }).toEqual(whole);
+  await expect.poll(() => listed(cluster, node)).toEqual(whole);
   const before = await listed(cluster, node);
 
   await sql(node.dataDir, "DELETE FROM gitaly.repositories WHERE path <> 'b/c.git'; UPDATE gitaly.repositories SET generation = 7");

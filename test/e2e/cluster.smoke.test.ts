@@ -183,15 +183,16 @@ test("after a kill -9 of the owner, all acknowledged pushes are there and other 
   const before = await refsOf(url(owner));
   nodes[owner]?.child.kill("SIGKILL");
   await nodes[owner]?.stop("SIGKILL");
-  for (;;) {
+  await until("the survivors agree on another owner", async () => {
     const routes = await Promise.all(survivors.map((i) => route(i)));
     const names = new Set(routes.map(({ owners }) => owners[0]?.name));
-    if (names.size === 1 && !names.has(facts[owner]?.node)) break;
+    if (names.size === 1 && !names.has(facts[owner]?.node)) return true;
     // While the ring still contains the dead owner, a clone may fail, but only with a clear error.
     const attempt = await runGit(["ls-remote", url(survivors[0] as number)]);
     if (attempt.code !== 0) expect(attempt.stderr).toMatch(/unable to access|could not|refused|503/i);
     else expect(attempt.stdout.split("\n").sort()).toEqual(before);
-  }
+    return false;
+  });
   for (const i of survivors) expect(await refsOf(url(i))).toEqual(before);
   await git("-C", source, "push", "--quiet", url(survivors[0] as number), "main:refs/heads/after-the-crash");
   expect(await refsOf(url(survivors[1] as number))).toContainEqual(expect.stringContaining("refs/heads/after-the-crash"));

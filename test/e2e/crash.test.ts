@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { until } from "../support/base/until.ts";
 import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 import { makeHistory } from "../support/git/history.ts";
 import { createRefs } from "../support/git/raw-push.ts";
@@ -35,7 +36,7 @@ test("no acknowledged push is lost if the owner is killed twice while pushes run
   const pushers = [push(0), push(1)];
   for (const count of [5, 10]) {
     // The crash depends on the number of finished pushes, not on a clock.
-    while (acknowledged.size < count) await new Promise((resolve) => setImmediate(resolve));
+    await until("enough pushes are acknowledged", () => acknowledged.size >= count);
     const alive = cluster.nodes.filter((node) => node.child.exitCode === null && node.child.signalCode === null);
     const owner = (await cluster.owner(path, alive[0] as (typeof alive)[0])) ?? (alive[0] as (typeof alive)[0]);
     if (alive.includes(owner) && alive.length > 1) await owner.stop("SIGKILL");
@@ -44,7 +45,7 @@ test("no acknowledged push is lost if the owner is killed twice while pushes run
   const survivor = cluster.nodes.find(
     (node) => node.child.exitCode === null && node.child.signalCode === null,
   ) as (typeof cluster.nodes)[0];
-  while (acknowledged.size < before + 5) await new Promise((resolve) => setImmediate(resolve));
+  await until("five more pushes are acknowledged", () => acknowledged.size >= before + 5);
   over = true;
   await Promise.all(pushers);
 

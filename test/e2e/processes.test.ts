@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
+import { until } from "../support/base/until.ts";
 import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 import { makeHistory } from "../support/git/history.ts";
 import { git } from "../support/git/stock-git.ts";
@@ -27,11 +27,13 @@ function isAlive(pid: number): boolean {
 
 /** Waits until the node sees `count` members that are ready. */
 async function readyMembers(cluster: ScratchCluster, node: ClusterNode, count: number): Promise<readonly Member[]> {
-  for (;;) {
-    const members = await cluster.json<Member[]>(node, "members");
-    if (members.filter(({ status }) => status === "ready").length === count) return members;
-    await delay(100);
-  }
+  let members: readonly Member[] = [];
+  const areReady = async () => {
+    members = await cluster.json<Member[]>(node, "members");
+    return members.filter(({ status }) => status === "ready").length === count;
+  };
+  await until(`${count} members are ready`, areReady, 60_000, () => members);
+  return members;
 }
 
 /** Pushes a new branch through each member and reads it through all others. */
@@ -61,8 +63,8 @@ test("one command runs several nodes of one cluster; a killed one comes back, an
   const pids = nodePids(node.dataDir);
   expect(new Set(pids).size).toBe(3);
   process.kill(pids[1] as number, "SIGKILL");
-  while (!node.output.stderr.includes("is being restarted")) await delay(20);
-  while (nodePids(node.dataDir)[1] === pids[1]) await delay(20);
+  await until("the node logs the restart", () => node.output.stderr.includes("is being restarted"));
+  await until("the second process has a new id", () => nodePids(node.dataDir)[1] !== pids[1]);
   const again = await readyMembers(cluster, node, 3);
   // It has its name and its place in the ring again.
   expect(again.map(({ name, http }) => [name, http])).toEqual(members.map(({ name, http }) => [name, http]));

@@ -111,11 +111,11 @@ test("a repository that appears on the disk is served, and one in another storag
 test("the node is not ready while no storage is mounted, and serves again once they are back", async () => {
   const ready = async () => (await fetch(`http://${facts.http}/-/ready`)).status;
   for (const dir of [repositories, fast]) renameSync(dir, `${dir}-away`);
-  await expect.poll(ready, { timeout: 60_000 }).toBe(503);
+  await expect.poll(ready).toBe(503);
   expect(await runGit(["ls-remote", url()])).toMatchObject({ code: 128, stderr: expect.stringContaining("503") });
   expect(existsSync(repositories)).toBe(false);
   for (const dir of [repositories, fast]) renameSync(`${dir}-away`, dir);
-  await expect.poll(ready, { timeout: 60_000 }).toBe(200);
+  await expect.poll(ready).toBe(200);
   expect((await git("ls-remote", url(), "refs/heads/main")).slice(0, 40)).toBe(await revParse(source, "main"));
 });
 

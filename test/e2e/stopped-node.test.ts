@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
+import { until } from "../support/base/until.ts";
 import { makeHistory } from "../support/git/history.ts";
 import { git } from "../support/git/stock-git.ts";
 import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
@@ -22,10 +23,10 @@ const urlOf = ({ http }: ReadyFacts) => `http://${http}/${repository.relativePat
 /** Waits until `viewer` reports this status for the member `name`. */
 async function waitForStatus(viewer: ReadyFacts, name: string, status: string): Promise<void> {
   await using client = clientOf(viewer);
-  for (;;) {
+  await until(`${name} is ${status}`, async () => {
     const { members } = await client.cluster.listMembers({});
-    if (members.some((member) => member.name === name && member.status === status)) return;
-  }
+    return members.some((member) => member.name === name && member.status === status);
+  });
 }
 
 beforeAll(async () => {

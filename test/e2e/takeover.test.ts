@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
+import { until } from "../support/base/until.ts";
 import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 import { makeHistory } from "../support/git/history.ts";
 import { git } from "../support/git/stock-git.ts";
@@ -15,7 +16,8 @@ async function misses({ facts }: ClusterNode): Promise<number> {
 }
 
 test("a fourth node that joins three has every repository in its cache from ready on, and all four stop at once without a wait", async () => {
-  await using cluster = new ScratchCluster();
+  // A node gives the next owners half of this time, so one that waits for them does not stop.
+  await using cluster = new ScratchCluster({ GITALY_GRACEFUL_RESTART_TIMEOUT: "24h" });
   const n1 = await cluster.start("n1");
   await cluster.start("n2");
   await cluster.start("n3");
@@ -49,8 +51,7 @@ test("a fourth node that joins three has every repository in its cache from read
   expect(JSON.parse(warmed.stdout)).toHaveLength(3);
   expect(warmed.code).toBe(0);
 
-  const startedMs = Date.now();
-  expect(await Promise.all(cluster.nodes.map((node) => node.stop()))).toEqual([0, 0, 0, 0]);
-  // Half a minute is what a node would give the next owners.
-  expect(Date.now() - startedMs).toBeLessThan(25_000);
+  const stopped = Promise.all(cluster.nodes.map((node) => node.stop()));
+  await until("all four nodes have stopped", () => cluster.nodes.every(({ child }) => child.exitCode !== null));
+  expect(await stopped).toEqual([0, 0, 0, 0]);
 });

@@ -20,11 +20,11 @@ interface Register {
   read(writer: number): Promise<number>;
 }
 
-/** Writes and reads one register for as long as `goesOn` holds. The process knows nothing of sessions. */
-async function work(register: Register, writer: number, goesOn: () => boolean) {
+/** Writes and reads one register for as long as `goesOn` holds for the number of its writes. The process knows nothing of sessions. */
+async function work(register: Register, writer: number, goesOn: (writes: number) => boolean) {
   const seen = { acknowledged: 0, writes: 0, longestGapMs: 0, stale: [] as string[], failedReads: [] as unknown[] };
   let lastMs = performance.now();
-  for (let value = 1; goesOn(); value++) {
+  for (let value = 1; goesOn(seen.writes); value++) {
     const written = await register.write(writer, value).then(
       () => true,
       () => false,
@@ -63,21 +63,24 @@ describe.skipIf(missing !== undefined)("when the primary is replaced, under a pr
       await allUsable(lb);
       const register = (openRegister[name] as (pool: pg.Pool) => Register)(asPool(lb));
       let goesOn = true;
-      const writers = Promise.all(Array.from({ length: 4 }, (_, writer) => work(register, writer, () => goesOn)));
-      await new Promise((resolve) => setTimeout(resolve, 1000));
+      const writes = [0, 0, 0, 0];
+      const writers = Promise.all(
+        writes.map((_, writer) =>
+          work(register, writer, (count) => {
+            writes[writer] = count;
+            return goesOn;
+          }),
+        ),
+      );
+      const eachWritesMore = (count: number) => {
+        const before = [...writes];
+        return until(`each writer has written ${count} more times`, () => before.every((old, i) => (writes[i] ?? 0) >= old + count));
+      };
+      await eachWritesMore(50);
       await cluster.primary.shutDown();
       await next.promote();
       await other.follow(next);
-      await until(
-        "the new primary takes writes",
-        () =>
-          register.write(9, 0).then(
-            () => true,
-            () => false,
-          ),
-        30_000,
-      );
-      await new Promise((resolve) => setTimeout(resolve, 2000));
+      await eachWritesMore(100);
       goesOn = false;
       const results = await writers;
       await lb.close();

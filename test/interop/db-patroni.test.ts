@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { LoadBalancer } from "../../src/db/index.ts";
 import { failureOf } from "../support/base/failure-of.ts";
 import { until } from "../support/base/until.ts";
-import { openClients, readOutageLimitMs, runThrough, writeOutageLimitMs } from "../support/db/failover-run.ts";
+import { missedReadsLimit, missedWritesLimit, openClients, runThrough } from "../support/db/failover-run.ts";
 import type { ManagedNode } from "../support/db/managed-node.ts";
 import { type PatroniCluster, patroniMissing, startPatroni } from "../support/db/patroni.ts";
 import { peerSuite } from "../support/project/peer-suite.ts";
@@ -37,8 +37,8 @@ describe.skipIf(missing !== undefined)("clients of two servers that Patroni look
       () => over(node),
     );
     expect(report.broken).toEqual([]);
-    expect(report.readOutageMs).toBeLessThan(readOutageLimitMs);
-    expect(report.writeOutageMs).toBeLessThan(writeOutageLimitMs(report));
+    expect(report.missedReads).toBeLessThan(missedReadsLimit);
+    expect(report.missedWrites).toBeLessThan(missedWritesLimit(report));
     return node;
   };
 

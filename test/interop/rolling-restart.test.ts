@@ -17,10 +17,11 @@ const { missing, required } = peerSuite("rolling-restart", haproxyMissing());
 const { nodes, users } = sized({ ci: { nodes: 3, users: 6 }, soak: { nodes: 5, users: 10 } });
 
 /** The configuration of docs/deploy for these servers. */
-async function configurationFor(port: number, servers: readonly string[]): Promise<string> {
+async function configurationFor(port: number, statsPort: number, servers: readonly string[]): Promise<string> {
   const text = await readFile(join(packageRoot, "docs", "deploy", "haproxy-git.cfg"), "utf8");
   const general = text.split("\n").filter((line) => !/^\s*(server|bind) /.test(line));
-  return [...general, `  bind 127.0.0.1:${port}`, ...servers.map((server, i) => `  server node${i} ${server}`), ""].join("\n");
+  const stats = ["listen test_stats", "  mode http", `  bind 127.0.0.1:${statsPort}`, "  stats enable", "  stats uri /"];
+  return [...general, `  bind 127.0.0.1:${port}`, ...servers.map((server, i) => `  server node${i} ${server}`), ...stats, ""].join("\n");
 }
 
 /** Commits, pushes and clones until `isOver`. Returns what failed. */
@@ -53,11 +54,12 @@ test.skipIf(missing !== undefined && !required)(
     await cluster.settled();
     const [first] = cluster.nodes;
     await using home = await PeerHome.open();
-    const port = await reservePort();
+    const [port, statsPort] = [await reservePort(), await reservePort()];
     const file = await home.write(
       "haproxy.cfg",
       await configurationFor(
         port,
+        statsPort,
         cluster.nodes.map(({ facts }) => facts.http),
       ),
     );
@@ -71,8 +73,11 @@ test.skipIf(missing !== undefined && !required)(
     );
     for (; restarts < nodes; restarts++) {
       await cluster.restart(restarts);
-      // HAProxy needs a moment to see that the node is back, and the next one must not go before.
-      await delay(2000);
+      // The next node must not go before.
+      await until("HAProxy sees all nodes as up", async () => {
+        const stats = await (await fetch(`http://127.0.0.1:${statsPort}/;csv`)).text();
+        return stats.match(/^[^,]+,node\d+,.*,UP,/gm)?.length === nodes;
+      });
     }
     const results = await Promise.all(running);
     expect(results.flatMap(({ failures }) => failures)).toEqual([]);

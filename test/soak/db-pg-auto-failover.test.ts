@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { LoadBalancer } from "../../src/db/index.ts";
 import { until } from "../support/base/until.ts";
-import { openClients, readOutageLimitMs, runThrough, writeOutageLimitMs } from "../support/db/failover-run.ts";
+import { missedReadsLimit, missedWritesLimit, openClients, runThrough } from "../support/db/failover-run.ts";
 import type { ManagedNode } from "../support/db/managed-node.ts";
 import { type AutoFailover, autoFailoverMissing, startAutoFailover } from "../support/db/pg-auto-failover.ts";
 import { peerSuite } from "../support/project/peer-suite.ts";
@@ -34,8 +34,8 @@ describe.skipIf(missing !== undefined)("clients of two servers that pg_auto_fail
     const node = await primary();
     const report = await runThrough(`pg_auto_failover, ${title}`, clients, peer, () => fault(node), over);
     expect(report.broken).toEqual([]);
-    expect(report.readOutageMs).toBeLessThan(readOutageLimitMs);
-    expect(report.writeOutageMs).toBeLessThan(writeOutageLimitMs(report));
+    expect(report.missedReads).toBeLessThan(missedReadsLimit);
+    expect(report.missedWrites).toBeLessThan(missedWritesLimit(report));
     return node;
   };
 

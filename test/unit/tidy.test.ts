@@ -42,6 +42,35 @@ test("the composition root names the dependencies of each part", () => {
   expect(writtenTypeScript.filter((path) => path.startsWith("src/server/") && spread.test(read(path)))).toEqual([]);
 });
 
+/** The matches of `pattern` in tests and their helpers. Benchmarks measure time, and the programs of releases are frozen. */
+function matchesInTests(pattern: RegExp, allowed: readonly string[] = []): string[] {
+  return writtenTypeScript
+    .filter((path) => /^test\/(?!bench\/|release\/frozen\/|unit\/tidy\.test\.ts)/.test(path) && !allowed.includes(path))
+    .flatMap((path) => {
+      const text = read(path);
+      return [...text.matchAll(pattern)].map(({ 0: match, index }) => `${path}:${text.slice(0, index).split("\n").length} ${match}`);
+    });
+}
+
+test("tests poll only with the one until", () => {
+  const ownFunction = /\b(function|const) (until|eventually|waitUntil|waitFor)\b|\bvi\.wait(For|Until)\b/g;
+  expect(matchesInTests(ownFunction, ["test/support/base/until.ts"])).toEqual([]);
+  const sleepLoop = /\bwhile \(.*\)\s+await (delay\(|systemClock\.sleep\(|new Promise\(.*set(Timeout|Immediate))/g;
+  expect(matchesInTests(sleepLoop)).toEqual([]);
+});
+
+test("tests reserve a port or listen on port 0, and never pick one to bind it later", () => {
+  const picker = /\b(function|const) (get|find|pick)?(free|unused|available)\w*Port\b/gi;
+  const closedAtOnce = /\.listen\(0\b.*\n(.*\n){0,2}.*\.address\(\).*\n.*\.close\(/g;
+  expect([...matchesInTests(picker), ...matchesInTests(closedAtOnce)]).toEqual([]);
+});
+
+test("no test sets an upper bound on real time", () => {
+  const elapsed = /\bexpect\(.*(Date\.now|performance\.now|hrtime|systemClock\.(now|monotonic)).*\)\s*\.toBeLessThan/g;
+  const shortLimit = /\buntil\(["`].*, (\d{1,4}|[12]\d_000)(, .*)?\);|\.poll\(.*\btimeout: (\d{1,4}|[12]\d_000)\b/g;
+  expect([...matchesInTests(elapsed), ...matchesInTests(shortLimit)]).toEqual([]);
+});
+
 const rpcs = rpcNames.map(rpcFile);
 
 test("each RPC has its file and its test", () => {

@@ -4,6 +4,7 @@ import { CodedError, systemClock } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { readAll } from "../../support/base/read-all.ts";
+import { until } from "../../support/base/until.ts";
 import { startRawServer } from "../../support/client/raw-grpc-server.ts";
 import { startRpcNodes } from "../../support/grpc/rpc-nodes.ts";
 import { toyServices } from "../../support/grpc/toy-services.ts";
@@ -44,7 +45,7 @@ test("a reader that stops early cancels the call at the node", async () => {
   }));
   await using client = new GitalyClient({ addresses: cluster.nodes[0]?.address ?? "" });
   for await (const _message of client.ref.listRefs({ repository })) break;
-  await expect.poll(() => ended).toBe(true);
+  await until("the handler has ended", () => ended);
 });
 
 test("an error of the caller's own request stream ends the call with that error", async () => {

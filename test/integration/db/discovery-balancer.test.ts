@@ -61,9 +61,11 @@ const backends = async (server: PostgresServer) =>
   (await cluster.sql(server, "SELECT pid FROM pg_stat_activity WHERE application_name = 'gitaly' ORDER BY pid")).map((row) => row["pid"]);
 
 test("replicas that discovery names serve reads from the start", async () => {
+  const createdMs = performance.now();
   await using lb = await balancer();
   expect(await portsOf(lb)).toEqual(new Set([one.port, two.port]));
-  expect(lb.discoveryAgeMs).toBeLessThan(10_000);
+  const [ageMs, lifeMs] = [lb.discoveryAgeMs, performance.now() - createdMs];
+  expect(ageMs).toBeLessThanOrEqual(lifeMs);
 });
 
 test("a new replica does not affect the connections to the others", async () => {

@@ -1,5 +1,7 @@
 import { beforeAll, expect, test } from "vitest";
+import { type Clock, systemClock } from "../../../src/base/index.ts";
 import { createLoadBalancer, type LoadBalancer, type LoadBalancerOptions } from "../../../src/db/index.ts";
+import { DrivenClock } from "../../support/base/driven-clock.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { until } from "../../support/base/until.ts";
 import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../../support/db/postgres-cluster.ts";
@@ -18,15 +20,18 @@ beforeAll(async () => {
   return async () => await cluster[Symbol.asyncDispose]();
 }, 60_000);
 
-const balancer = (options: Partial<LoadBalancerOptions> = {}): Promise<LoadBalancer> =>
-  createLoadBalancer({
-    primary: cluster.primary.url,
-    replicas: [first.url, second.url],
-    replicaCheckIntervalMs: 100,
-    probeTimeoutMs: 1000,
-    primaryAttempts: 1,
-    ...options,
-  });
+const balancer = (options: Partial<LoadBalancerOptions> = {}, clock: Clock = systemClock): Promise<LoadBalancer> =>
+  createLoadBalancer(
+    {
+      primary: cluster.primary.url,
+      replicas: [first.url, second.url],
+      replicaCheckIntervalMs: 100,
+      probeTimeoutMs: 1000,
+      primaryAttempts: 1,
+      ...options,
+    },
+    { clock },
+  );
 
 /** Incompressible rows of 32 characters. */
 const write = (rows = 1) => cluster.sql(cluster.primary, `INSERT INTO t SELECT md5(random()::text) FROM generate_series(1, ${rows})`);
@@ -106,10 +111,16 @@ test("a process that starts without the primary uses the replicas", async () => 
 
 test("a replica that accepts connections and never answers is out of use after two checks, and no later read waits for it", async () => {
   await using front = await startTcpFront(first.port);
-  await using lb = await balancer({ replicas: [`127.0.0.1:${front.port}`, second.url], probeTimeoutMs: 200, replicaCheckIntervalMs: 50 });
+  await using clock = new DrivenClock();
+  await using lb = await balancer(
+    { replicas: [`127.0.0.1:${front.port}`, second.url], probeTimeoutMs: 200, replicaCheckIntervalMs: 50 },
+    clock,
+  );
   await until("both are in use", () => lb.status.every(({ usable }) => usable));
   front.swallow();
-  await until("it is out", () => statusOf(lb, front)?.usable === false, 2000);
+  const silentSinceMs = clock.monotonic();
+  await until("it is out", () => statusOf(lb, front)?.usable === false);
+  expect(clock.monotonic() - silentSinceMs).toBeLessThan(2000);
   expect(statusOf(lb, front)?.reason).toBe("slow");
   expect(await readPorts(lb)).toEqual(new Set([second.port]));
   front.pass();
@@ -119,15 +130,15 @@ test("a replica that accepts connections and never answers is out of use after t
 // Before the checks notice the silence, some reads are already on their way to the replica.
 test("reads that wait for a replica when it stops answering move to another one, long before the statement timeout", async () => {
   await using front = await startTcpFront(first.port);
-  await using lb = await balancer({ replicas: [`127.0.0.1:${front.port}`, second.url], probeTimeoutMs: 200, connectTimeoutMs: 500 });
+  // A read that waits for the statement timeout does not end in this test.
+  const timeouts = { probeTimeoutMs: 200, connectTimeoutMs: 500, statementTimeoutMs: 3_600_000 };
+  await using lb = await balancer({ replicas: [`127.0.0.1:${front.port}`, second.url], ...timeouts });
   await until("both are in use, and connected to", async () => (await readPorts(lb)).size === 2);
   front.swallow();
   // Of several concurrent reads some go to the first replica.
   const read = async () => (await lb.query<{ port: number }>("SELECT inet_server_port()::int AS port, pg_sleep(0.05)")).rows[0]?.port;
-  const startedMs = performance.now();
   const answers = await Promise.all(Array.from({ length: 6 }, read));
   expect(answers).toEqual(Array(6).fill(second.port));
-  expect(performance.now() - startedMs).toBeLessThan(15_000);
   expect(statusOf(lb, front)).toMatchObject({ usable: false });
 });
 

@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from "vitest";
 import { createLoadBalancer } from "../../../src/db/index.ts";
 import { createMetrics } from "../../../src/observability/index.ts";
+import { DrivenClock } from "../../support/base/driven-clock.ts";
 import { until } from "../../support/base/until.ts";
 import { allUsable } from "../../support/db/patient-database.ts";
 import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../../support/db/postgres-cluster.ts";
@@ -47,12 +48,16 @@ test("only one read meets a replica that starts to refuse connections, and its c
 });
 
 test("while all replicas are down reads go to the primary, and soon after their return to the replicas again", async () => {
-  await using lb = await createLoadBalancer({
-    primary: cluster.primary.url,
-    replicas: [first.url, second.url],
-    probeTimeoutMs: 1000,
-    overload: { fallbackShare: 1, fallbackSlotShare: 1 },
-  });
+  await using clock = new DrivenClock();
+  await using lb = await createLoadBalancer(
+    {
+      primary: cluster.primary.url,
+      replicas: [first.url, second.url],
+      probeTimeoutMs: 1000,
+      overload: { fallbackShare: 1, fallbackSlotShare: 1 },
+    },
+    { clock },
+  );
   await allUsable(lb);
   expect((await readPorts(lb)).has(cluster.primary.port)).toBe(false);
   await Promise.all([first.stop(), second.stop()]);
@@ -62,6 +67,9 @@ test("while all replicas are down reads go to the primary, and soon after their 
     await Promise.all([first.start(), second.start()]);
   }
   // Checks run every two seconds, and two in a row must pass.
-  await until("both serve reads again", async () => (await readPorts(lb)).size === 2, 15_000);
+  const backSinceMs = clock.monotonic();
+  await allUsable(lb);
+  expect(clock.monotonic() - backSinceMs).toBeLessThan(15_000);
+  await until("both serve reads again", async () => (await readPorts(lb)).size === 2);
   expect((await readPorts(lb)).has(cluster.primary.port)).toBe(false);
 });

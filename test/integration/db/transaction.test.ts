@@ -2,6 +2,7 @@ import { AsyncResource } from "node:async_hooks";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 import { createLoadBalancer, type LoadBalancer, type TransactionHandle } from "../../../src/db/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
+import { until } from "../../support/base/until.ts";
 import { type PostgresCluster, startPostgresCluster } from "../../support/db/postgres-cluster.ts";
 
 let cluster: PostgresCluster;
@@ -226,29 +227,34 @@ test("a serializable transaction never runs on a standby", async () => {
   await lb.transaction({ readOnly: true, isolationLevel: "serializable" }, async (tx) => expect(await standbyIn(tx)).toBe(false));
 });
 
+/** On this load balancer, only an abort ends a statement that sleeps for an hour. */
+const withoutTimeout = () => createLoadBalancer({ primary: cluster.primary.url, statementTimeoutMs: 3_600_000 });
+
+async function abortWhenSleeping(stop: AbortController, marker: string): Promise<void> {
+  const sleeping = `SELECT FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND query LIKE '%${marker}%'`;
+  await until("the statement sleeps", async () => (await cluster.sql(cluster.primary, sleeping)).length > 0);
+  stop.abort(new Error("enough"));
+}
+
 test("an abort ends a transaction at once, whatever the server is running, and rolls it back", async () => {
+  await using own = await withoutTimeout();
   const stop = new AbortController();
-  const running = lb.transaction({ signal: stop.signal }, async (tx) => {
+  const running = own.transaction({ signal: stop.signal }, async (tx) => {
     await tx.query("INSERT INTO t VALUES (1)");
-    setTimeout(() => stop.abort(new Error("enough")), 100);
-    await tx.query("SELECT pg_sleep(5)");
+    await tx.query("SELECT pg_sleep(3601)");
   });
-  const startedMs = performance.now();
-  await expect(running).rejects.toThrow("enough");
-  expect(performance.now() - startedMs).toBeLessThan(4000);
+  await Promise.all([expect(running).rejects.toThrow("enough"), abortWhenSleeping(stop, "3601")]);
   expect(await stored()).toEqual([]);
 });
 
 test("an abort also stops the load balancer's own statements in a transaction", async () => {
+  await using own = await withoutTimeout();
   const stop = new AbortController();
-  const startedMs = performance.now();
-  const running = lb.transaction({ signal: stop.signal }, async () => {
-    await lb.query("INSERT INTO t VALUES (1)");
-    setTimeout(() => stop.abort(new Error("enough")), 100);
-    await lb.query("SELECT pg_sleep(5)");
+  const running = own.transaction({ signal: stop.signal }, async () => {
+    await own.query("INSERT INTO t VALUES (1)");
+    await own.query("SELECT pg_sleep(3602)");
   });
-  await expect(running).rejects.toThrow("enough");
-  expect(performance.now() - startedMs).toBeLessThan(4000);
+  await Promise.all([expect(running).rejects.toThrow("enough"), abortWhenSleeping(stop, "3602")]);
   expect(await stored()).toEqual([]);
 });
 
@@ -280,9 +286,8 @@ test("a transaction with an abandoned statement runs no further ones and is neve
   const failure = await failureOf(
     lb.transaction(async (tx) => {
       const stop = new AbortController();
-      const given = tx.query("INSERT INTO t SELECT 1 FROM pg_sleep(1)", [], { signal: stop.signal });
-      setTimeout(() => stop.abort(new Error("enough")), 100);
-      await expect(given).rejects.toThrow("enough");
+      const given = tx.query("INSERT INTO t SELECT 1 FROM pg_sleep(3603)", [], { signal: stop.signal });
+      await Promise.all([expect(given).rejects.toThrow("enough"), abortWhenSleeping(stop, "3603")]);
       expect(await failureOf(tx.query("INSERT INTO t VALUES (2)"))).toMatchObject({ code: "failed_precondition" });
     }),
   );

@@ -5,8 +5,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { Git } from "../../../src/git/index.ts";
 import { encodePkt, flushPkt } from "../../../src/git/protocol/pkt-line.ts";
+import { until } from "../../support/base/until.ts";
 import { GitFixture } from "../../support/git/git-fixture.ts";
-import { defunctGit, eventually, processesMentioning } from "../../support/git/git-fixture-processes.ts";
+import { defunctGit, processesMentioning } from "../../support/git/git-fixture-processes.ts";
 import { scriptedGit } from "../../support/git/git-fixture-scripted.ts";
 import { startGit } from "../../support/git/git-fixture-start.ts";
 import { GitHttpFront } from "../../support/git/git-http-front.ts";
@@ -204,7 +205,7 @@ test("fifty clones that stop after their first data leave no child behind", asyn
     // The child ends within the call, not some time later.
     expect(processesMentioning(fixture.dir)).toEqual([]);
   }
-  expect(await eventually(() => defunctGit().length === 0)).toBe(true);
+  await until("no git process is defunct", () => defunctGit().length === 0);
 });
 
 /** Sends the delimiter packet in place of a data packet that contains it. */
@@ -230,8 +231,8 @@ test("a client that is killed in the middle of a pack leaves no child behind", a
   });
   await response.body?.getReader().read();
   left.abort();
-  expect(await eventually(() => processesMentioning(fixture.dir).length === 0)).toBe(true);
-  expect(await eventually(() => defunctGit().length === 0)).toBe(true);
+  await until("git has ended", () => processesMentioning(fixture.dir).length === 0);
+  await until("no git process is defunct", () => defunctGit().length === 0);
 });
 
 test("a reader that leaves before the first data ends the call at once", async () => {
@@ -244,7 +245,7 @@ test("a reader that leaves before the first data ends the call at once", async (
   const iterator = git.uploadPack(fixture.view(), openEnded(), { gitProtocol: "", signal: neverAborted })[Symbol.asyncIterator]();
   const pending = iterator.next();
   pending.catch(() => {});
-  expect(await eventually(() => processesMentioning(fixture.dir).length > 0)).toBe(true);
+  await until("git runs", () => processesMentioning(fixture.dir).length > 0);
   await iterator.return?.();
   await expect(pending).rejects.toMatchObject({ code: "cancelled" });
   expect(processesMentioning(fixture.dir)).toEqual([]);

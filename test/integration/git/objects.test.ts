@@ -11,8 +11,9 @@ import { defaultProcessGateOptions, ProcessGate } from "../../../src/git/process
 import type { Spawner } from "../../../src/git/processes/spawner.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
+import { until } from "../../support/base/until.ts";
 import { GitFixture } from "../../support/git/git-fixture.ts";
-import { eventually, processesMentioning } from "../../support/git/git-fixture-processes.ts";
+import { processesMentioning } from "../../support/git/git-fixture-processes.ts";
 import { startGit } from "../../support/git/git-fixture-start.ts";
 import { TempRepo } from "../../support/git/temp-repo.ts";
 
@@ -185,8 +186,8 @@ test("idle processes end by themselves, and the one that was idle for longest ma
   await using b = await filled();
   await small.readObject(a.fixture.view(), "main", { as: "commit" }, neverAborted);
   await small.readObject(b.fixture.view(), "main", { as: "commit" }, neverAborted);
-  expect(await eventually(() => processesMentioning(a.fixture.dir).length === 0)).toBe(true);
-  expect(await eventually(() => processesMentioning(b.fixture.dir).length === 0)).toBe(true);
+  await until("the first repository's git has ended", () => processesMentioning(a.fixture.dir).length === 0);
+  await until("the second repository's git has ended", () => processesMentioning(b.fixture.dir).length === 0);
   await small[Symbol.asyncDispose]();
   await expect(small.readObject(a.fixture.view(), "main", { as: "commit" }, neverAborted)).rejects.toMatchObject({ code: "git_failed" });
 });
@@ -282,7 +283,7 @@ test("a process whose caller left while it started ends after its idle time", as
   left.abort(new Error("left"));
   await expect(leaving).rejects.toThrow("left");
   release();
-  expect(await eventually(() => watched.seen.started === 1 && watched.seen.running === 0)).toBe(true);
+  await until("one process has started and ended", () => watched.seen.started === 1 && watched.seen.running === 0);
 });
 
 test("the number of processes stays within its limit however many repositories are read at once, and every read succeeds", async () => {

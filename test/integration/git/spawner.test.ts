@@ -12,8 +12,9 @@ import { HelperSpawner } from "../../../src/git/processes/helper-spawner.ts";
 import type { SpawnedChild, Spawner } from "../../../src/git/processes/spawner.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
+import { until } from "../../support/base/until.ts";
 import { buildSpawnHelper } from "../../support/git/git-fixture-helper.ts";
-import { eventually, isAlive } from "../../support/git/git-fixture-processes.ts";
+import { isAlive } from "../../support/git/git-fixture-processes.ts";
 
 let built: Awaited<ReturnType<typeof buildSpawnHelper>>;
 beforeAll(async () => {
@@ -97,7 +98,7 @@ describe.each<[string, () => Spawner]>([
     const pid = Number(((await once(child.stdout, "data")) as [Buffer])[0].toString());
     child.end("kill");
     expect(await child.exited).toMatchObject({ code: undefined, signal: "SIGKILL" });
-    expect(await eventually(() => !isAlive(pid))).toBe(true);
+    await until("the process has ended", () => !isAlive(pid));
     child.stdin.destroy();
     child.stdout.destroy();
   });
@@ -108,7 +109,7 @@ describe.each<[string, () => Spawner]>([
     const pid = Number(((await once(child.stdout, "data")) as [Buffer])[0].toString());
     await spawner[Symbol.asyncDispose]();
     await child.exited;
-    expect(await eventually(() => !isAlive(pid))).toBe(true);
+    await until("the process has ended", () => !isAlive(pid));
     child.stdin.destroy();
     child.stdout.destroy();
   });
@@ -176,7 +177,7 @@ describe("a spare shell", () => {
     await using spawner = helperSpawner();
     const sparePid = await spareOf(spawner);
     process.kill(sparePid, "SIGKILL");
-    expect(await eventually(() => !existsSync(`/proc/${sparePid}`))).toBe(true);
+    await until("the spare process is gone", () => !existsSync(`/proc/${sparePid}`));
     await (await spawner.spawn(shell("exit 0"))).exited;
     expect(await textOf(await spawner.spawn(plain("echo ran")))).toBe("ran\n");
   });
@@ -191,7 +192,7 @@ test("if the helper is killed, its calls fail, its children end, and another hel
   await (await spawner.spawn(shell("exit 0"))).exited;
   process.kill(helperPid, "SIGKILL");
   expect(await child.exited).toMatchObject({ code: undefined, problem: "spawn helper is gone" });
-  expect(await eventually(() => !isAlive(childPid))).toBe(true);
+  await until("the child has ended", () => !isAlive(childPid));
   child.stdin.destroy();
   child.stdout.destroy();
   const next = await spawner.spawn(shell("echo again"));
@@ -212,7 +213,7 @@ test("children start although the helper's directory was removed, and running ch
   earlier.stdin.end("still here");
   expect(await textOf(earlier)).toBe("still here");
   expect(await earlier.exited).toMatchObject({ code: 0 });
-  expect(await eventually(() => !isAlive(helperPid))).toBe(true);
+  await until("the helper has ended", () => !isAlive(helperPid));
 });
 
 test("if the node is killed, the helper and its children end and their directory is removed", async () => {
@@ -229,7 +230,7 @@ test("if the node is killed, the helper and its children end and their directory
   expect(await readdir(sockets.path)).toHaveLength(1);
   process.kill(-(node.pid ?? 0), "SIGKILL");
   await once(node, "exit");
-  expect(await eventually(() => !isAlive(helperPid) && !isAlive(childPid))).toBe(true);
+  await until("the helper and the child have ended", () => !isAlive(helperPid) && !isAlive(childPid));
   expect(existsSync(`/proc/${childPid}`)).toBe(false);
   expect(await readdir(sockets.path)).toEqual([]);
 });

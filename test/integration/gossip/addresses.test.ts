@@ -2,8 +2,9 @@ import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
 import { networkInterfaces } from "node:os";
 import { expect, test } from "vitest";
-import { neverAborted, startDeadline, systemClock } from "../../../src/base/index.ts";
+import { neverAborted } from "../../../src/base/index.ts";
 import { createMember, formatAddress, type Member, type MemberOptions } from "../../../src/gossip/index.ts";
+import { until } from "../../support/base/until.ts";
 import { reservePort } from "../../support/network/reserved-port.ts";
 
 function start(name: string, options: Partial<MemberOptions> = {}): Promise<Member> {
@@ -14,17 +15,8 @@ const hasIpv6 = Object.values(networkInterfaces()).some((addresses) => addresses
 
 /** Resolves when all members are alive in each of their views. */
 async function whenAllSeeAll(...members: Member[]): Promise<void> {
-  using deadline = startDeadline(systemClock, 10_000);
   const isDone = () => members.every((member) => member.members().filter(({ state }) => state === "alive").length === members.length);
-  let stop: () => void = () => {};
-  const subscriptions = await new Promise<Disposable[]>((resolve, reject) => {
-    const all = members.map((member) => member.subscribe(() => isDone() && resolve(all)));
-    stop = () => reject(deadline.signal.reason);
-    deadline.signal.addEventListener("abort", stop);
-    if (isDone()) resolve(all);
-  });
-  deadline.signal.removeEventListener("abort", stop);
-  for (const subscription of subscriptions) subscription[Symbol.dispose]();
+  await until("all members see each other alive", isDone);
 }
 
 // TestAdvertiseAddr

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { neverAborted, startDeadline, systemClock } from "../../../src/base/index.ts";
+import { neverAborted } from "../../../src/base/index.ts";
 import {
   createKeyRing,
   createMember,
@@ -9,6 +9,7 @@ import {
   type MemberEvent,
   type MemberOptions,
 } from "../../../src/gossip/index.ts";
+import { until } from "../../support/base/until.ts";
 
 function start(name: string, options: Partial<MemberOptions> = {}, deps: MemberDeps = {}): Promise<Member> {
   return createMember({ name, bindHost: "127.0.0.1", bindPort: 0, ...options }, deps);
@@ -18,25 +19,13 @@ const bytes = (text: string) => new Uint8Array(Buffer.from(text));
 const text = (payload: Uint8Array) => Buffer.from(payload).toString();
 const names = (member: Member) => member.members().map(({ name }) => name);
 
-/** Collects the values of callbacks, and waits until they meet a condition. */
+/** Collects the values of callbacks. */
 class Seen<T> {
   readonly items: T[] = [];
-  #wake: () => void = () => {};
 
   readonly add = (item: T): void => {
     this.items.push(item);
-    this.#wake();
   };
-
-  async until(condition: (items: readonly T[]) => boolean): Promise<void> {
-    using deadline = startDeadline(systemClock, 10_000);
-    while (!condition(this.items)) {
-      await new Promise<void>((resolve, reject) => {
-        this.#wake = resolve;
-        deadline.signal.addEventListener("abort", () => reject(deadline.signal.reason), { once: true });
-      });
-    }
-  }
 }
 
 function messagesOf(member: Member): Seen<string> {
@@ -53,7 +42,7 @@ test("onAck receives the payload of the acknowledgement and the round trip", asy
   await using b = await start("b", {}, { hooks: { ackPayload: () => bytes("coordinates of b") } });
   await using c = await start("c");
   expect(await a.join([b.address, c.address], neverAborted)).toBe(2);
-  await acks.until((items) => new Set(items.map(({ member }) => member.name)).size === 2);
+  await until("both peers have acknowledged a ping", () => new Set(acks.items.map(({ member }) => member.name)).size === 2);
   for (const { member, roundTripMs, payload } of acks.items) {
     expect(text(payload)).toBe(member.name === "b" ? "coordinates of b" : "");
     expect(roundTripMs).toBeGreaterThan(0);
@@ -71,7 +60,7 @@ test("a push/pull carries user state in both directions, with and without a guar
     await using a = await start("a", {}, { ...each, hooks: hooks("a") });
     await using b = await start("b", {}, { ...each, hooks: hooks("b") });
     expect(await b.join([a.address], neverAborted)).toBe(1);
-    await merged.until((items) => items.length === 2);
+    await until("both sides have merged", () => merged.items.length === 2);
     expect([...merged.items].sort()).toEqual(["a <- b true true", "b <- a true true"]);
   }
 });
@@ -85,9 +74,9 @@ test("a message to one member is sent over UDP or TCP, to a name or an address",
   const large = "large ".repeat(100_000);
   await a.send("b", bytes("by name"), { reliable: false });
   await a.send(b.address, bytes("to an address"), { reliable: false });
-  await a.send("b", bytes(large), { reliable: true, signal: AbortSignal.timeout(5000) });
+  await a.send("b", bytes(large), { reliable: true, signal: new AbortController().signal });
   await a.send({ host: "localhost", port: b.address.port }, bytes("to a host"), { reliable: true });
-  await messages.until((items) => items.length === 4);
+  await until("four messages have arrived", () => messages.items.length === 4);
   expect([...messages.items].sort()).toEqual(["by name", "to a host", "to an address", large].sort());
 });
 
@@ -134,7 +123,7 @@ test("a node outside of the allowed networks gets no answer and does not become 
   const messages = messagesOf(a);
   await outside.send(a.address, bytes("from outside"), { reliable: false });
   await b.send("a", bytes("from inside"), { reliable: false });
-  await messages.until((items) => items.length > 0);
+  await until("a message has arrived", () => messages.items.length > 0);
   expect(messages.items).toEqual(["from inside"]);
   expect(names(a)).toEqual(["a", "b"]);
   expect(names(b)).toEqual(["a", "b", "outside"]);

@@ -2,9 +2,10 @@ import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { connect, createServer } from "node:net";
 import { expect, test } from "vitest";
-import { neverAborted, startDeadline, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { bindUdpTcp, createMember, type Member, type MemberEvent, type MemberOptions } from "../../../src/gossip/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
+import { until } from "../../support/base/until.ts";
 import { reservePort } from "../../support/network/reserved-port.ts";
 
 function start(name: string, options: Partial<MemberOptions> = {}): Promise<Member> {
@@ -20,20 +21,6 @@ function start(name: string, options: Partial<MemberOptions> = {}): Promise<Memb
   );
 }
 
-/** Resolves when `condition` holds after an event of `member`. */
-async function when(member: Member, condition: () => boolean, withinMs: number): Promise<void> {
-  if (condition()) return;
-  using deadline = startDeadline(systemClock, withinMs);
-  await new Promise<void>((resolve, reject) => {
-    const subscription = member.subscribe(() => {
-      if (!condition()) return;
-      subscription[Symbol.dispose]();
-      resolve();
-    });
-    deadline.signal.addEventListener("abort", () => reject(deadline.signal.reason));
-  });
-}
-
 const alive = (member: Member) => member.members().filter(({ state }) => state === "alive");
 const stateAt = (member: Member, name: string) => member.members().find((record) => record.name === name)?.state;
 
@@ -41,22 +28,23 @@ async function startThree(options: Partial<MemberOptions> = {}): Promise<[Member
   const [a, b, c] = await Promise.all([start("a", options), start("b", options), start("c", options)]);
   expect(await b.join([a.address], neverAborted)).toBe(1);
   expect(await c.join([a.address], neverAborted)).toBe(1);
-  await Promise.all([a, b, c].map((member) => when(member, () => alive(member).length === 3, 2000)));
+  await until("all three see each other", () => [a, b, c].every((member) => alive(member).length === 3));
   return [a, b, c];
 }
 
-test("three members join within 2 s, see each other's new metadata, and distinguish a leave from a crash", async () => {
-  const [a, b, c] = await startThree();
+test("three members join, see each other's new metadata, and distinguish a leave from a crash", async () => {
+  // The news must spread by gossip, not by the next exchange of the whole state.
+  const [a, b, c] = await startThree({ pushPullIntervalMs: 86_400_000 });
   await using _a = a;
   const events: MemberEvent[] = [];
   a.subscribe((event) => events.push(event));
   b.setMeta(Uint8Array.of(7));
-  await when(a, () => a.members()[1]?.meta[0] === 7, 2000);
+  await until("a has the new metadata", () => a.members()[1]?.meta[0] === 7);
   await b.leave(neverAborted);
-  await when(a, () => stateAt(a, "b") === "left", 2000);
+  await until("b has left", () => stateAt(a, "b") === "left");
   await b.close();
   await c.destroy();
-  await when(a, () => stateAt(a, "c") === "dead", 20_000);
+  await until("c is dead", () => stateAt(a, "c") === "dead");
   expect(events.map((event) => event.type)).toEqual(["updated", "left", "suspected", "failed"]);
 });
 

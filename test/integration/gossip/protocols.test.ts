@@ -1,22 +1,11 @@
 import { expect, test } from "vitest";
-import { neverAborted, startDeadline, systemClock } from "../../../src/base/index.ts";
+import { neverAborted } from "../../../src/base/index.ts";
 import { createMember, type Member } from "../../../src/gossip/index.ts";
+import { until } from "../../support/base/until.ts";
 import { reservePort } from "../../support/network/reserved-port.ts";
 
 async function whenSeen(member: Member, name: string, state: string): Promise<void> {
-  using deadline = startDeadline(systemClock, 10_000);
-  await new Promise<void>((resolve, reject) => {
-    const stop = () => reject(deadline.signal.reason);
-    const look = () => {
-      if (!member.members().some((each) => each.name === name && each.state === state)) return;
-      subscription[Symbol.dispose]();
-      deadline.signal.removeEventListener("abort", stop);
-      resolve();
-    };
-    const subscription = member.subscribe(look);
-    deadline.signal.addEventListener("abort", stop);
-    look();
-  });
+  await until(`${name} is ${state}`, () => member.members().some((each) => each.name === name && each.state === state));
 }
 
 // TestMemberlist_Join_protocolVersions, TestMemberlist_Join_Protocol_Compatibility, TestMemberlistProtocolVersion

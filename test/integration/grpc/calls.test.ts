@@ -120,7 +120,7 @@ test("a client that does not read cannot hold its handler beyond the deadline", 
   const client = new gitaly.RefService(cluster.nodes[0]?.address ?? "", credentials.createInsecure());
   const call = client.listRefs({ repository });
   call.on("error", () => {});
-  await expect.poll(() => reasons, { timeout: 5000 }).toMatchObject([{ code: "deadline_exceeded" }]);
+  await expect.poll(() => reasons).toMatchObject([{ code: "deadline_exceeded" }]);
   call.cancel();
   client.close();
 });

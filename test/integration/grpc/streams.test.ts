@@ -6,6 +6,7 @@ import type { CallContext } from "../../../src/grpc/server/index.ts";
 import type { PostReceivePackRequest__Output } from "../../../src/proto/gen/gitaly/PostReceivePackRequest.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { readAll } from "../../support/base/read-all.ts";
+import { until } from "../../support/base/until.ts";
 import { startRpcNodes } from "../../support/grpc/rpc-nodes.ts";
 import { toyServices } from "../../support/grpc/toy-services.ts";
 
@@ -48,7 +49,7 @@ test("100 clients that disconnect while the server streams leave nothing behind"
   }));
   const port = Number(cluster.nodes[0]?.address.split(":")[1]);
   for (let i = 0; i < 100; i++) await vanish(port, i % 2 === 0);
-  await expect.poll(() => open, { timeout: 5000 }).toBe(0);
+  await expect.poll(() => open).toBe(0);
   process.off("uncaughtException", onProblem);
   process.off("unhandledRejection", onProblem);
   expect(problems).toEqual([]);
@@ -76,7 +77,7 @@ test("nothing more is made for a client that went away while its handler was bus
     yield { repository };
   };
   await failureOf(readAll(client.smartHttp.postUploadPack(body(), { signal: stop.signal })));
-  await expect.poll(() => isOver).toBe(true);
+  await until("the handler has ended", () => isOver);
   expect(made).toBe(0);
 });
 

@@ -119,7 +119,7 @@ describe("git's requests", () => {
     await using gateway = await startGateway(smartHttp, { maxRequests: 1 });
     const path = "/a/info/refs?service=git-upload-pack";
     const first = ask(gateway.port, path);
-    while (smartHttp.calls.length < 1) await new Promise(setImmediate);
+    await until("the request has reached its handler", () => smartHttp.calls.length > 0);
     const others = [ask(gateway.port, path), ask(gateway.port, path)];
     const refused = await Promise.race(others);
     expect(refused).toMatchObject({ status: 503, headers: { "retry-after": "1" } });
@@ -172,7 +172,7 @@ describe("failures", () => {
     socket.on("error", () => {});
     const closed = once(socket, "close");
     socket.write("GET /a/info/refs?service=git-upload-pack HTTP/1.1\r\nHost: x\r\n\r\n");
-    while (!answer.includes("PACK")) await once(socket, "data");
+    await until("the pack has begun", () => answer.includes("PACK"));
     socket.write("\0\0nonsense\r\n\r\n");
     await closed;
     expect(answer).toMatch(/PACK\r\n$/);
@@ -190,11 +190,11 @@ describe("failures", () => {
     socket.on("data", (chunk) => {
       answer += chunk;
     });
-    while (!answer.includes("gitaly repo create a")) await once(socket, "data");
+    await until("the response names the remedy", () => answer.includes("gitaly repo create a"));
     socket.write(Buffer.alloc(5_000_000));
     answer = "";
     socket.write(head(0));
-    while (!answer.includes("gitaly repo create a")) await once(socket, "data");
+    await until("the response names the remedy", () => answer.includes("gitaly repo create a"));
     socket.destroy();
   });
 
@@ -294,7 +294,7 @@ describe("bodies", () => {
     };
     const headers = `HTTP/1.1\r\nHost: x\r\nContent-Type: ${uploadPack["Content-Type"]}\r\nTransfer-Encoding: chunked\r\n\r\n`;
     const sender = await open(`POST /a/git-upload-pack ${headers}`);
-    while (running().length === 0) await new Promise(setImmediate);
+    await until("the idle timer runs", () => running().length > 0);
     expect(running()).toMatchObject([{ ms: 120_000 }]);
     running()[0]?.fn();
     await once(sender, "close");
@@ -306,7 +306,7 @@ describe("bodies", () => {
     const reader = await open(get("/a/info/refs?service=git-upload-pack"));
     reader.pause();
     const closed = once(reader, "close");
-    while (running().length === 0) await new Promise(setImmediate);
+    await until("the idle timer runs", () => running().length > 0);
     await new Promise(setImmediate);
     running()[0]?.fn();
     reader.resume();
@@ -322,7 +322,7 @@ describe("bodies", () => {
     };
     const calls = smartHttp.calls.length;
     const waiting = ask(gateway.port, "/a/info/refs?service=git-upload-pack");
-    while (smartHttp.calls.length === calls) await new Promise(setImmediate);
+    await until("the request has reached its handler", () => smartHttp.calls.length > calls);
     await new Promise(setImmediate);
     expect(running()).toEqual([]);
     proceed();

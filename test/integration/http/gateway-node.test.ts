@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { describe, expect, test } from "vitest";
+import { until } from "../../support/base/until.ts";
 import { memberInfo, memberView } from "../../support/cluster/member-view.ts";
 import { ask } from "../../support/http/http-ask.ts";
 import { makeGateway, startGateway } from "../../support/http/start-gateway.ts";
@@ -90,7 +91,7 @@ describe("shutting down", () => {
     await once(idle, "connect");
     const path = "/a/info/refs?service=git-upload-pack";
     const running = ask(gateway.port, path);
-    while (smartHttp.calls.length < 1) await new Promise(setImmediate);
+    await until("the request has reached its handler", () => smartHttp.calls.length > 0);
     await new Promise(setImmediate);
     const closing = gateway.close(new AbortController().signal);
     await expect(ask(gateway.port, path)).rejects.toMatchObject({ code: "ECONNREFUSED" });
@@ -116,7 +117,7 @@ describe("shutting down", () => {
     const gateway = await startGateway(smartHttp);
     const running = ask(gateway.port, "/a/info/refs?service=git-upload-pack");
     const cut = expect(running).rejects.toMatchObject({ code: "ECONNRESET" });
-    while (smartHttp.calls.length < 1) await new Promise(setImmediate);
+    await until("the request has reached its handler", () => smartHttp.calls.length > 0);
     await new Promise(setImmediate);
     await gateway.destroy();
     await cut;

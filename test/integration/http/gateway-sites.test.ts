@@ -9,6 +9,7 @@ import { Pipeline, unlimitedRead } from "../../../src/policy/admission/index.ts"
 import { HttpAccess, type HttpPost } from "../../../src/policy/auth/index.ts";
 import { CallLimits, noCallLimits } from "../../../src/policy/limits/index.ts";
 import type { MemberView } from "../../../src/routing/index.ts";
+import { until } from "../../support/base/until.ts";
 import { memberInfo } from "../../support/cluster/member-view.ts";
 import { ask } from "../../support/http/http-ask.ts";
 import { startGateway } from "../../support/http/start-gateway.ts";
@@ -142,7 +143,7 @@ test("a stranger who sends slowly keeps nobody else waiting", async () => {
   await using one = await node("one", [], { access: await guarded() }, { maxRequests: 1 });
   const slow = connect(one.port, "127.0.0.1");
   slow.write("POST /-/all HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n");
-  while (one.site.seen.length < 1) await new Promise(setImmediate);
+  await until("the site has seen the request", () => one.site.seen.length > 0);
   const headers = { authorization: basic("ada", "x") };
   expect(await ask(one.port, "/a.git/info/refs?service=git-upload-pack", { headers })).toMatchObject({ status: 200 });
   expect(await ask(one.port, "/a.git/-/read", { headers })).toMatchObject({ status: 201 });

@@ -6,7 +6,8 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { agentFlags } from "../../../src/git/processes/command-table.ts";
 import { runChecks } from "../../../src/server/index.ts";
 import { readAll } from "../../support/base/read-all.ts";
-import { eventually, processesMentioning } from "../../support/git/git-fixture-processes.ts";
+import { until } from "../../support/base/until.ts";
+import { processesMentioning } from "../../support/git/git-fixture-processes.ts";
 import { startGit } from "../../support/git/git-fixture-start.ts";
 import { type PartedRepo, partedRepo } from "../../support/git/parted-repo.ts";
 import { TempRepo } from "../../support/git/temp-repo.ts";
@@ -137,7 +138,7 @@ test.each([
   const people = await work.git("log", "--no-walk", "--format=%an, %cn %ce", ...commits);
   expect(people.split("\n")).toEqual(commits.map(() => "Jane Doe, Server server@example.com"));
   expect(await work.git("cat-file", "commit", await commitFiles(caller, scene, false))).not.toMatch(/gpgsig|Server/);
-  expect(await eventually(() => agents().length === 0, 2000)).toBe(true);
+  await until("no gpg-agent is left", () => agents().length === 0);
 });
 
 test.each(["ssh", "pgp"])("only true signatures of the current or a rotated key are the system's (%s)", async (kind) => {

@@ -8,7 +8,8 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { encodePkt, flushPkt } from "../../../src/git/protocol/pkt-line.ts";
-import { defunctGit, eventually, processesMentioning } from "../../support/git/git-fixture-processes.ts";
+import { until } from "../../support/base/until.ts";
+import { defunctGit, processesMentioning } from "../../support/git/git-fixture-processes.ts";
 import { git } from "../../support/git/stock-git.ts";
 import { ServerFixture } from "../../support/server/server-fixture.ts";
 
@@ -97,8 +98,8 @@ test("a hundred broken clones leave no git process behind, and the node still se
     }
   }
   expect(seen).toBeGreaterThan(0);
-  expect(await eventually(() => children().length === 0)).toBe(true);
-  expect(await eventually(() => defunctGit().length === 0)).toBe(true);
+  await until("no child process is left", () => children().length === 0);
+  await until("no git process is defunct", () => defunctGit().length === 0);
   await git("clone", "-q", url, join(nodes.root, "clone"));
   expect((await git("-C", join(nodes.root, "clone"), "rev-parse", "HEAD")).trim()).toBe(oid);
   process.off("uncaughtException", onProblem);

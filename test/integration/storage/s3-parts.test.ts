@@ -120,11 +120,11 @@ test("a part whose connection takes no more data is sent again, long before its 
       hung = true;
       return "deaf";
     },
-    { idleTimeoutMs: 300 },
+    // Only the idle timeout can end the attempt within this test.
+    { idleTimeoutMs: 300, requestTimeoutMs: 3_600_000 },
   );
-  const startedMs = systemClock.monotonic();
   await s3.put();
-  expect(systemClock.monotonic() - startedMs).toBeLessThan(10_000);
+  expect(hung).toBe(true);
   expect(await s3.stored()).toBe(s3.digest);
 });
 

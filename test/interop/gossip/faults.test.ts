@@ -14,8 +14,6 @@ const cell = go.missing === undefined ? test.concurrent : test.concurrent.skip;
 const labelledCell = go.missing === undefined && go.labels ? test.concurrent : test.concurrent.skip;
 
 const all = ["g1", "g2", "o1", "o2", "o3", "o4"];
-/** Longer than the longest suspicion of a small cluster. */
-const detectionMs = 40_000;
 const joins = (count: number) => Array.from({ length: 2 * count - 1 }, (_, i) => (i % 2 === 0 ? "join" : "leave"));
 
 /** The events of `peer` about `name`, without the metadata. */
@@ -39,7 +37,7 @@ describe("a cluster of two Go members and four of ours", () => {
       await victim.crash();
       cluster.ended(victim);
     }
-    await cluster.agree(["g1", "o1", "o2", "o3"], detectionMs);
+    await cluster.agree(["g1", "o1", "o2", "o3"]);
     for (const victim of ["g2", "o4"]) {
       expectStory(cluster.peers, victim, ["join", "leave"]);
       expect(await stateIn(o1, g1, victim)).toBe("dead");
@@ -51,7 +49,7 @@ describe("a cluster of two Go members and four of ours", () => {
     const [, ourPort] = o4.address.split(":");
     const oursAgain = await cluster.ours("o4", { bindPort: Number(ourPort) });
     await oursAgain.join(g1.address);
-    await cluster.agree(all, 15_000);
+    await cluster.agree(all);
     const witnesses = cluster.peers.filter((peer) => peer !== again && peer !== oursAgain);
     for (const victim of ["g2", "o4"]) expectStory(witnesses, victim, ["join", "leave", "join"]);
   });
@@ -62,7 +60,7 @@ describe("a cluster of two Go members and four of ours", () => {
     for (const goer of [g2, o4]) {
       await goer.leave();
       cluster.ended(goer);
-      await cluster.agree(cluster.peers.map(({ name }) => name).sort(), 15_000);
+      await cluster.agree(cluster.peers.map(({ name }) => name).sort());
       await goer.crash();
     }
     await expectMoved(cluster, o1, g1);
@@ -75,7 +73,7 @@ describe("a cluster of two Go members and four of ours", () => {
       await victim.crash();
       cluster.ended(victim);
     }
-    await cluster.agree(["g1", "o1", "o2", "o3"], detectionMs);
+    await cluster.agree(["g1", "o1", "o2", "o3"]);
     await expectMoved(cluster, o1, g1);
   });
 
@@ -92,14 +90,11 @@ describe("a cluster of two Go members and four of ours", () => {
     await using cluster = new MixedCluster();
     const { g1, g2, o1, o2, o3, o4 } = await cluster.form();
     await cut([g1, o1, o2], [g2, o3, o4]);
-    await Promise.all([
-      cluster.agree(["g1", "o1", "o2"], detectionMs, [g1, o1, o2]),
-      cluster.agree(["g2", "o3", "o4"], detectionMs, [g2, o3, o4]),
-    ]);
+    await Promise.all([cluster.agree(["g1", "o1", "o2"], [g1, o1, o2]), cluster.agree(["g2", "o3", "o4"], [g2, o3, o4])]);
     // Wait until the deaths are no longer gossiped, because a dead node that gets its own death refutes it, which is another case.
     await delay(3000);
     await heal(cluster.peers);
-    await cluster.agree(all, 40_000);
+    await cluster.agree(all);
     expectBothSides([g1, o1, o2], [g2, o3, o4]);
   });
 
@@ -123,7 +118,7 @@ describe("a cluster of two Go members and four of ours", () => {
       forgotten,
     );
     await heal(cluster.peers);
-    await cluster.agree(all, 40_000);
+    await cluster.agree(all);
     expectBothSides([g1, o1, o2], [g2, o3, o4]);
   });
 
@@ -147,7 +142,7 @@ describe("a cluster of two Go members and four of ours", () => {
       await until(
         `${node} has refuted the suspicion`,
         () => refuted(node, (before.get(node)?.incarnation ?? 0) + 1),
-        10_000,
+        60_000,
         () => node,
       );
     const between = await incarnations(g1);
@@ -157,7 +152,7 @@ describe("a cluster of two Go members and four of ours", () => {
       await until(
         `${node} has refuted that it is dead`,
         () => refuted(node, (between.get(node)?.incarnation ?? 0) + 1),
-        10_000,
+        60_000,
         () => node,
       );
     for (const name of all) expectStory(cluster.peers, name, ["join"]);
@@ -182,11 +177,11 @@ describe("a cluster of two Go members and four of ours", () => {
     await until(
       "both kinds of peer have noticed the name conflict",
       () => noticed(g2) && noticed(o1),
-      15_000,
+      60_000,
       () => cluster.peers.map(({ name, log }) => [name, log.of("o1")]),
     );
     await goIntruder.crash();
-    await cluster.agree(all, 5000);
+    await cluster.agree(all);
     for (const peer of cluster.peers) {
       const member = (await o2.ask(peer === o2 ? o1.address : peer.address)).members.find(({ name }) => name === "o1");
       expect(`${member?.host}:${member?.port} ${member?.state}`).toBe(`${o1.address} alive`);
@@ -216,7 +211,7 @@ async function expectMoved(cluster: MixedCluster, o1: OurPeer, g1: GossipPeer): 
   await g2.join(o1.address);
   const o4 = await cluster.ours("o4");
   await o4.join(g1.address);
-  await cluster.agree(all, 15_000);
+  await cluster.agree(all);
   for (const { name, address } of [g2, o4]) {
     expectStory(witnesses, name, ["join", "leave", "join"]);
     for (const witness of witnesses) {

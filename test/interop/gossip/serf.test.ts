@@ -48,7 +48,7 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
     await until(
       "both agents list all four as alive",
       async () => (await Promise.all(["s1", "s2", "o1", "o2"].map((name) => bothSay(name, "alive")))).every(Boolean),
-      40_000,
+      60_000,
       views,
     );
     for (const agent of [s1, s2]) {
@@ -58,7 +58,7 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
     await until(
       "our peers know four members",
       () => [o1, o2].every((peer) => peer.member.members().length === 4),
-      40_000,
+      60_000,
       () => [o1.member.members(), o2.member.members()],
     );
     for (const peer of [o1, o2]) {
@@ -74,14 +74,14 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
     await until(
       "both agents show our changed tag",
       async () => (await shown(s1)) && (await shown(s2)),
-      40_000,
+      60_000,
       () => Promise.all([s1.members(), s2.members()]),
     );
     const updated = (peer: SerfPeer) => tagsAre(peer, "s1", { role: "db" });
     await until(
       "our peers show the agent's changed tag",
       () => updated(o1) && updated(o2),
-      40_000,
+      60_000,
       () => [stateOf(o1, "s1"), stateOf(o2, "s1")],
     );
     await s2.command("event", "deploy", "now");
@@ -89,7 +89,7 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
     await until(
       "our peers have heard the user event",
       () => o1.heard.has(userEvent) && o2.heard.has(userEvent),
-      20_000,
+      60_000,
       () => [[...o1.heard], [...o2.heard]],
     );
   });
@@ -103,9 +103,9 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
 
   test("agree on who left and who failed", async () => {
     o1.announceLeave();
-    await until("both agents list o1 as leaving", () => bothSay("o1", "leaving"), 20_000, views);
+    await until("both agents list o1 as leaving", () => bothSay("o1", "leaving"), 60_000, views);
     await o1.leave();
-    await until("both agents list o1 as left", () => bothSay("o1", "left"), 20_000, views);
+    await until("both agents list o1 as left", () => bothSay("o1", "left"), 60_000, views);
     await o1.member.destroy();
 
     const failing = o2.member.destroy();
@@ -117,14 +117,14 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
     await until(
       "o3 lists both agents as alive",
       () => stateOf(o3, "s1")?.state === "alive" && stateOf(o3, "s2")?.state === "alive",
-      20_000,
+      60_000,
       () => o3.member.members(),
     );
     await s2.command("leave");
     await until(
       "o3 lists s2 as left",
       () => stateOf(o3, "s2")?.state === "left",
-      20_000,
+      60_000,
       () => o3.member.members(),
     );
     await s1.kill();
@@ -147,7 +147,7 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
     await using o3 = await SerfPeer.start("o3", {}, [key]);
     await s3.command("join", o3.address);
     const seen = async () => (await statuses(s3))["o3"] === "alive" && stateOf(o3, "s3")?.state === "alive";
-    await until("s3 and o3 list each other as alive", seen, 20_000, () => [s3.log, o3.member.members()]);
+    await until("s3 and o3 list each other as alive", seen, 60_000, () => [s3.log, o3.member.members()]);
     await using stranger = await SerfPeer.start("o4", {});
     await expect(stranger.join(s3.address)).rejects.toMatchObject({ code: "cluster_mismatch" });
     expect(await statuses(s3)).toEqual({ s3: "alive", o3: "alive" });

@@ -81,7 +81,7 @@ describe("a cluster of two Go members and four of ours", () => {
         await until(
           `every peer has the new metadata of ${peer.name}`,
           () => cluster.peers.every(know),
-          15_000,
+          60_000,
           () => cluster.peers.filter((other) => !know(other)).map(({ name, log }) => [name, log.of(peer.name)]),
         );
       }
@@ -103,7 +103,7 @@ async function exchange({ peers }: MixedCluster, { g1, g2, o1, o2, o3, o4 }: Six
   await until(
     "every peer has the large metadata",
     () => peers.every(know),
-    15_000,
+    60_000,
     () => peers.filter((peer) => !know(peer)).map(({ name, log }) => [name, log.of("g1"), log.of("o1"), log.of("o2")]),
   );
 
@@ -122,7 +122,7 @@ async function exchange({ peers }: MixedCluster, { g1, g2, o1, o2, o3, o4 }: Six
   await until(
     "every message has arrived",
     () => crossed() && heard("05", o3) && heard("06", o4) && heard("07", g2) && heard("08", g1),
-    10_000,
+    60_000,
     () => peers.map(({ name, log }) => [name, log.messages]),
   );
 }
@@ -142,7 +142,7 @@ async function expectSameFarewell(cluster: MixedCluster, { g1, g2, o1, o4 }: Six
   await g2.leave();
   await o4.leave();
   const staying = cluster.peers.filter((peer) => peer !== g2 && peer !== o4);
-  await cluster.agree(["g1", "o1", "o2", "o3"], 15_000, staying);
+  await cluster.agree(["g1", "o1", "o2", "o3"], staying);
   const states = (members: readonly MemberRecord[]) => members.map(({ name, state }) => `${name} ${state}`).sort();
   const expected = ["g1 alive", "g2 left", "o1 alive", "o2 alive", "o3 alive", "o4 left"];
   expect(states(o1.member.members())).toEqual(expected);

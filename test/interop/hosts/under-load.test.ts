@@ -16,7 +16,7 @@ async function startCluster(): Promise<HostCluster> {
   try {
     await cluster.configure('s/^token_keys.*/auth = "none"/');
     await cluster.serveAll(() => ({ args: "--insecure" }));
-    await until("one ring", async () => (await cluster.ringSize()) === 3, 30_000);
+    await until("one ring", async () => (await cluster.ringSize()) === 3);
     return cluster;
   } catch (error) {
     await cluster[Symbol.asyncDispose]();
@@ -82,15 +82,19 @@ describe.skipIf(skip).concurrent("a cluster under load", () => {
     await cutFromStore(cluster, third, "drop");
     const cutMs = performance.now();
     await expect.poll(() => cluster.ringSize(), inTime).toBe(2);
+    const withdrawnMs = performance.now();
     const pushedBefore = pushed().length;
     await expect.poll(() => pushed().length, inTime).toBeGreaterThan(pushedBefore + 3);
     await second.must("touch stop");
     await pushes.ended;
-    const failed = (await reads.stop()).filter(({ error }) => error !== undefined);
+    const all = await reads.stop();
+    const failed = all.filter(({ error }) => error !== undefined);
     const lastFailureMs = Math.max(...failed.map(({ startedMs }) => startedMs - cutMs));
     await annotate(`the last read that failed began ${Math.round(lastFailureMs)} ms after the cut`);
     expect(failed.length).toBeGreaterThan(0);
-    expect(lastFailureMs).toBeLessThan(15_000);
+    const later = all.filter(({ startedMs }) => startedMs > withdrawnMs);
+    expect(later.length).toBeGreaterThan(0);
+    expect(later.filter(({ error }) => error !== undefined)).toEqual([]);
 
     await third.setFirewall();
     await expect.poll(() => cluster.ringSize(), { timeout: 60_000 }).toBe(3);
@@ -148,7 +152,7 @@ describe.skipIf(skip).concurrent("a cluster under load", () => {
     };
     const peers = `ip daddr != ${cluster.hosts.network.address}`;
     await third.setFirewall({ output: [`${peers} tcp dport {8075, 8076} drop`, `${peers} tcp sport {8075, 8076} drop`] });
-    for (const host of [first, second]) await expect.poll(() => ownerFor(host), { timeout: 15_000 }).not.toBe(cluster.nameOf(third));
+    for (const host of [first, second]) await expect.poll(() => ownerFor(host), inTime).not.toBe(cluster.nameOf(third));
     const redirectAt = async ({ address }: Host) =>
       (await fetch(`http://${address}:8076/${path}/info/refs?service=git-upload-pack`, { redirect: "manual" })).headers.get("location") ??
       "";

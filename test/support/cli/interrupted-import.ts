@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "vitest";
 import { GitalyClient } from "../../../src/client/index.ts";
+import { until } from "../base/until.ts";
 import { ScratchCluster } from "../cluster/scratch-cluster.ts";
 import { git, runGit } from "../git/stock-git.ts";
 import { type GitalyCommand, startCommand } from "../server/gitaly-process.ts";
@@ -28,10 +28,15 @@ export async function importInterrupted({ small, bigMiB, checked }: InterruptedI
   /** Waits until the repository is there, or the import has ended by mistake. */
   const arrival = async (path: string, importing: GitalyCommand) => {
     const repository = { storageName: "default", relativePath: path };
-    while (!(await client.repository.repositoryExists({ repository })).exists) {
-      if (importing.child.exitCode !== null) throw new Error(`the import ended early: ${importing.output.stderr}`);
-      await delay(20);
-    }
+    await until(
+      `${path} is imported`,
+      async () => {
+        if ((await client.repository.repositoryExists({ repository })).exists) return true;
+        if (importing.child.exitCode !== null) throw new Error(`the import ended early: ${importing.output.stderr}`);
+        return false;
+      },
+      600_000,
+    );
   };
   const paths = tree.paths.filter((path) => path !== "big.git");
   const stopped = start();

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { packageRoot } from "../../../src/base/index.ts";
 import { simRandom } from "../base/sim-random.ts";
 import { tempDir } from "../base/temp-dir.ts";
-import { eventually, processesMentioning } from "../git/git-fixture-processes.ts";
+import { processesMentioning } from "../git/git-fixture-processes.ts";
 import { TempRepo } from "../git/temp-repo.ts";
 
 /** What became of the pushes that were interrupted. */
@@ -44,7 +44,7 @@ export async function runKillRounds({ rounds, seed }: { readonly rounds: number;
     const startedMs = Date.now();
     const pushing = push();
     // Half of the kills fall into the moments in which git moves refs.
-    const moving = random.int(2) === 0 && (await eventually(() => readdirSync(journalDir).length > 0, 10 * spanMs));
+    const moving = random.int(2) === 0 && (await catchMoment(() => readdirSync(journalDir).length > 0, 10 * spanMs));
     await new Promise((resolve) => setTimeout(resolve, random.float() * (moving ? 30 : spanMs)));
     const hit = round < rounds && round % 2 === 0 ? await node.kill() : await killChild(dir.path, random.int(1000), pushing);
     report.killed[hit]++;
@@ -65,6 +65,16 @@ export async function runKillRounds({ rounds, seed }: { readonly rounds: number;
   return report;
 }
 
+/** Looks for a state that may last only a millisecond, or never come. Returns whether it came within `limitMs`. */
+async function catchMoment(condition: () => boolean, limitMs: number): Promise<boolean> {
+  const endMs = performance.now() + limitMs;
+  while (!condition()) {
+    if (performance.now() > endMs) return false;
+    await new Promise((resolve) => setTimeout(resolve, 1));
+  }
+  return true;
+}
+
 /** For each ref of a round's push, whether it has its new value. */
 async function movedRefs(gitDir: string, tip: string, round: number): Promise<boolean[]> {
   const text = execFileSync("git", ["-C", gitDir, "for-each-ref", "--format=%(refname) %(objectname)"], { encoding: "utf8" });
@@ -80,7 +90,7 @@ async function killChild(dir: string, choice: number, pushing: Promise<unknown>)
     ended = true;
   });
   let children: string[] = [];
-  await eventually(() => {
+  await catchMoment(() => {
     children = processesMentioning(join(dir, "storage")).filter((line) => / (index-pack|rev-list|update-ref) /.test(line));
     return ended || children.length > 0;
   }, 60_000);

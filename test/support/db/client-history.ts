@@ -84,3 +84,9 @@ export function longestGapMs(moments: readonly number[], fromMs: number, toMs: n
     last: fromMs,
   }).longest;
 }
+
+/** The most `others` that fall into one gap between `moments`, from `fromMs` to `toMs`. */
+export function mostInOneGap(moments: readonly number[], others: readonly number[], fromMs: number, toMs: number): number {
+  const ends = [...moments.filter((ms) => ms >= fromMs && ms <= toMs).sort((a, b) => a - b), toMs];
+  return ends.reduce((most, endMs, i) => Math.max(most, others.filter((ms) => ms > (ends[i - 1] ?? fromMs) && ms < endMs).length), 0);
+}

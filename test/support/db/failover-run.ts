@@ -2,10 +2,10 @@ import { systemClock } from "../../../src/base/index.ts";
 import { createLoadBalancer, type DiscoveryOptions, type LoadBalancer } from "../../../src/db/index.ts";
 import { MemoryStickingStore } from "../../../src/db/sticking/memory-sticking-store.ts";
 import { until } from "../base/until.ts";
-import { brokenPromises, type ClientHistory, longestGapMs } from "./client-history.ts";
+import { brokenPromises, type ClientHistory, longestGapMs, mostInOneGap } from "./client-history.ts";
 import { ClientLoad, loadTables } from "./client-load.ts";
 import { askOnce, type ManagedNode } from "./managed-node.ts";
-import { WritePoller } from "./write-poller.ts";
+import { pauseMs, WritePoller } from "./write-poller.ts";
 
 /** What clients observed during a fault. */
 export interface FailoverReport {
@@ -17,17 +17,20 @@ export interface FailoverReport {
   readonly writeOutageMs: number;
   readonly peerOutageMs: number;
   readonly readOutageMs: number;
+  /** The most writes and reads that the plain client completed while the clients completed none. A busy machine slows both. */
+  readonly missedWrites: number;
+  readonly missedReads: number;
   /** Duration of the longest read. */
   readonly slowestReadMs: number;
   readonly failures: Readonly<Record<string, number>>;
 }
 
-/** Maximum pause of reads: a failed attempt and a hiccup of a small machine, but no part of the failover itself. */
-export const readOutageLimitMs = 2000;
+/** Reads may pause for a failed attempt, but for no part of the failover itself. */
+export const missedReadsLimit = 100;
 
-/** Writes may pause for a fifth longer than those of the plain client, plus one second for a small machine. */
-export function writeOutageLimitMs({ peerOutageMs }: FailoverReport): number {
-  return 1.2 * peerOutageMs + 1000;
+/** Writes may pause for a fifth more of the plain client's rounds than its own did, plus 50 rounds. */
+export function missedWritesLimit({ peerOutageMs }: FailoverReport): number {
+  return (0.2 * peerOutageMs) / pauseMs + 50;
 }
 
 /** Two load balancers on servers with tables. They share a sticking store, like two processes with one Redis server. */
@@ -75,19 +78,16 @@ export async function runThrough(
   }
   const { history } = load;
   const reads = history.reads.filter(({ value }) => value !== undefined);
+  const readMs = reads.map(({ endMs }) => endMs);
   const report: FailoverReport = {
     broken: brokenPromises(history, await found(nodes)),
     writes: acknowledged().length,
     reads: reads.length,
     writeOutageMs: Math.round(longestGapMs(acknowledged(), fromMs, toMs)),
     peerOutageMs: Math.round(longestGapMs(poller.acknowledgedMs, fromMs, toMs)),
-    readOutageMs: Math.round(
-      longestGapMs(
-        reads.map(({ endMs }) => endMs),
-        fromMs,
-        toMs,
-      ),
-    ),
+    readOutageMs: Math.round(longestGapMs(readMs, fromMs, toMs)),
+    missedWrites: mostInOneGap(acknowledged(), poller.acknowledgedMs, fromMs, toMs),
+    missedReads: Math.max(...poller.readMs.map((others) => mostInOneGap(readMs, others, fromMs, toMs))),
     slowestReadMs: Math.round(Math.max(...reads.map(({ startMs, endMs }) => endMs - startMs))),
     failures: Object.fromEntries(load.failures),
   };

@@ -1,21 +1,25 @@
 import pg from "pg";
 
-const pauseMs = 20;
+/** The pause between two rounds of a {@link WritePoller}. */
+export const pauseMs = 20;
 const patienceMs = 1000;
 
 /**
- * A plain client that writes to every server repeatedly and records which writes were acknowledged. This shows for how
- * long no write was possible, independent of the software between clients and servers.
+ * A plain client that reads from every server repeatedly, writes to those that are not standbys, and records what succeeded. This
+ * shows when reads and writes were possible, independent of the software between clients and servers.
  */
 export class WritePoller {
   /** The times of acknowledged writes. */
   readonly acknowledgedMs: number[] = [];
+  /** For each server, the times of successful reads. */
+  readonly readMs: readonly number[][];
   readonly #loops: readonly Promise<void>[];
   #stopped = false;
 
   /** The servers need a table `polled (at bigint)`. */
   constructor(urls: readonly string[]) {
-    this.#loops = urls.map((url) => this.#poll(url));
+    this.readMs = urls.map(() => []);
+    this.#loops = urls.map((url, i) => this.#poll(url, this.readMs[i] as number[]));
   }
 
   /** Creates the table for the writes. */
@@ -26,19 +30,23 @@ export class WritePoller {
     await Promise.all(this.#loops);
   }
 
-  async #poll(url: string): Promise<void> {
+  async #poll(url: string, readMs: number[]): Promise<void> {
     while (!this.#stopped) {
       const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: patienceMs, query_timeout: patienceMs });
       client.on("error", () => {});
       try {
         await client.connect();
         while (!this.#stopped) {
-          await client.query("INSERT INTO polled VALUES ($1)", [Date.now()]);
-          this.acknowledgedMs.push(performance.now());
+          const { rows } = await client.query<{ standby: boolean }>("SELECT pg_is_in_recovery() AS standby");
+          readMs.push(performance.now());
+          if (rows[0]?.standby === false) {
+            await client.query("INSERT INTO polled VALUES ($1)", [Date.now()]);
+            this.acknowledgedMs.push(performance.now());
+          }
           await pause();
         }
       } catch {
-        // This server refuses writes now.
+        // This server is down, or refuses writes.
       }
       // The server may hang, so nothing waits for the connection to close in order.
       void client.end().catch(() => {});

@@ -35,16 +35,6 @@ export function defunctGit(): string[] {
   return [...defunct].flatMap(([pid, line]) => (isOurs(pid) ? [line] : []));
 }
 
-/** Waits for at most `ms` until `condition` holds. Returns whether it does. The default is long enough for a busy machine. */
-export async function eventually(condition: () => boolean, ms = 30_000): Promise<boolean> {
-  const endMs = Date.now() + ms;
-  while (!condition()) {
-    if (Date.now() > endMs) return false;
-    await new Promise((resolve) => setTimeout(resolve, 1));
-  }
-  return true;
-}
-
 /** Whether a process with this id exists. */
 export function isAlive(pid: number): boolean {
   try {

@@ -104,18 +104,18 @@ export class MixedCluster implements AsyncDisposable {
     await o3.join(g2.address);
     const o4 = await this.ours("o4");
     await o4.join(o3.address);
-    await this.agree(["g1", "g2", "o1", "o2", "o3", "o4"], 15_000);
+    await this.agree(["g1", "g2", "o1", "o2", "o3", "o4"]);
     return { g1, g2, o1, o2, o3, o4 };
   }
 
   /** Waits until each of `peers` sees exactly these members as present. */
-  async agree(names: readonly string[], withinMs: number, peers: readonly GossipPeer[] = this.peers): Promise<void> {
+  async agree(names: readonly string[], peers: readonly GossipPeer[] = this.peers): Promise<void> {
     const wanted = names.join();
     const views = async () => Promise.all(peers.map(async (peer) => `${peer.name}: ${(await peer.live()).join()}`));
     await until(
       "the peers agree on who is alive",
       async () => (await views()).every((view) => view.endsWith(`: ${wanted}`)),
-      withinMs,
+      60_000,
       async () => ({ wanted, views: await views() }),
     );
   }

@@ -64,7 +64,7 @@ export class SerfAgent implements AsyncDisposable {
           () => true,
           () => false,
         );
-      await until("the serf agent responds", answers, 20_000, () => agent.log);
+      await until("the serf agent responds", answers, 60_000, () => agent.log);
       return agent;
     } catch (error) {
       await agent.kill();

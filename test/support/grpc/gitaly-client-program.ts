@@ -5,6 +5,7 @@ import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { packageRoot } from "../../../src/base/index.ts";
+import { until } from "../base/until.ts";
 
 /** The answer to a call, with messages as protobuf's JSON has them. */
 interface Answer {
@@ -65,10 +66,10 @@ export class GitalyClientProgram implements AsyncDisposable {
   async serveHttp(dir: string): Promise<{ readonly url: string } & AsyncDisposable> {
     const portFile = join(dir, "workhorse-port");
     const child = spawn(program, ["http", portFile], { env: this.#env, stdio: ["pipe", "inherit", "inherit"] });
-    while (!existsSync(portFile)) {
+    await until("the HTTP front has written its port", () => {
       if (child.exitCode !== null) throw new Error("the HTTP front has ended");
-      await new Promise((resolve) => setTimeout(resolve, 10));
-    }
+      return existsSync(portFile);
+    });
     return {
       url: `http://127.0.0.1:${readFileSync(portFile, "utf8")}`,
       [Symbol.asyncDispose]: async () => {

@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { userInfo } from "node:os";
 import { join } from "node:path";
+import { until } from "../base/until.ts";
 import { reservePort } from "./reserved-port.ts";
 
 const sshd = "/usr/sbin/sshd";
@@ -42,7 +43,10 @@ export async function startSshServer(dir: string, commands: Readonly<Record<stri
   child.stderr.on("data", (chunk) => {
     log += chunk;
   });
-  while (!(await answers(port))) if (child.exitCode !== null) throw new Error(`sshd ended: ${log}`);
+  await until("sshd responds", () => {
+    if (child.exitCode !== null) throw new Error(`sshd ended: ${log}`);
+    return answers(port);
+  });
   const options = `-o UserKnownHostsFile=/dev/null -o StrictHostKeyChecking=no -o IdentitiesOnly=yes -o LogLevel=ERROR -F /dev/null`;
   return {
     url: `ssh://${userInfo().username}@127.0.0.1:${port}`,
@@ -57,7 +61,7 @@ export async function startSshServer(dir: string, commands: Readonly<Record<stri
 async function answers(port: number): Promise<boolean> {
   const socket = connect(port, "127.0.0.1");
   const isOpen = await new Promise<boolean>((resolve) => {
-    socket.once("data", () => resolve(true)).once("error", () => setTimeout(() => resolve(false), 20));
+    socket.once("data", () => resolve(true)).once("error", () => resolve(false));
   });
   socket.destroy();
   return isOpen;

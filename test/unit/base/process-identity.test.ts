@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { identifyProcess, isRunning } from "../../../src/base/index.ts";
+import { until } from "../../support/base/until.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -31,7 +32,7 @@ test.skipIf(!existsSync("/proc/self/stat"))("a dead process whose parent has not
   const pid = Number(((await once(parent.stdout, "data")) as [Buffer])[0].toString());
   const identity = identifyProcess(pid);
   expect(isRunning(identity)).toBe(true);
-  while (!/\) Z /.test(readFileSync(`/proc/${pid}/stat`, "latin1"))) await new Promise((resolve) => setTimeout(resolve, 10));
+  await until("the process is a zombie", () => /\) Z /.test(readFileSync(`/proc/${pid}/stat`, "latin1")));
   expect(isRunning(identity)).toBe(false);
   parent.kill();
 });

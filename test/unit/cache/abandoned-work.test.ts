@@ -8,6 +8,7 @@ import { silentLogger } from "../../../src/observability/index.ts";
 import { deferred } from "../../support/base/deferred.ts";
 import { simRandom } from "../../support/base/sim-random.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
+import { until } from "../../support/base/until.ts";
 import { CacheFixture, packFiles } from "../../support/cache/cache-fixture.ts";
 
 // Aborted work may complete all the same, while a new caller has started it again.
@@ -35,7 +36,7 @@ test("an aborted download that completes all the same serves the next caller", a
   const leaving = new AbortController();
   const left = lease.snapshot(leaving.signal);
   const artifacts = Object.keys(files).length;
-  while (gates.length < artifacts) await new Promise((resolve) => setImmediate(resolve));
+  await until("every download has begun", () => gates.length >= artifacts);
   leaving.abort(new Error("left"));
   await expect(left).rejects.toThrow("left");
   const stayed = lease.snapshot(neverAborted);
@@ -75,7 +76,7 @@ test.each([
   const paths: string[] = [];
   for (const i of order) {
     gates[i]?.resolve();
-    while (pinned.pins > 3 - order.indexOf(i) - 1) await new Promise((resolve) => setImmediate(resolve));
+    await until("the finished build has released its pin", () => pinned.pins <= 3 - order.indexOf(i) - 1);
     paths.push(pinned.path as string);
   }
   expect(await stayed).toBe(pinned.path);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { brokenPromises, longestGapMs, type ReadEvent, type WriteEvent } from "../../support/db/client-history.ts";
+import { brokenPromises, longestGapMs, mostInOneGap, type ReadEvent, type WriteEvent } from "../../support/db/client-history.ts";
 
 // The checker of the failover tests must itself detect violations.
 const write = (value: number, more: Partial<WriteEvent> = {}): WriteEvent => ({
@@ -74,4 +74,10 @@ test("the longest gap includes the beginning and the end", () => {
   expect(longestGapMs([5, 110, 120, 150], 100, 200)).toBe(50);
   expect(longestGapMs([190], 100, 200)).toBe(90);
   expect(longestGapMs([], 100, 200)).toBe(100);
+});
+
+test("what another client did is counted for each gap, the first and the last included", () => {
+  expect(mostInOneGap([110, 150], [5, 6, 7, 8, 105, 120, 130, 160], 100, 200)).toBe(2);
+  expect(mostInOneGap([190], [110, 120, 130, 195], 100, 200)).toBe(3);
+  expect(mostInOneGap([], [110, 190, 210], 100, 200)).toBe(2);
 });

@@ -5,6 +5,7 @@ import { beforeEach, expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { UploadSpool } from "../../../src/lfs/upload-spool.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
+import { until } from "../../support/base/until.ts";
 
 const content = Buffer.from("0123456789");
 const incoming = { lfsStoreId: "a".repeat(32), oid: createHash("sha256").update(content).digest("hex"), sizeBytes: 10 };
@@ -66,7 +67,10 @@ test("a new request of the client ends the one that still hangs", async () => {
   })();
   const first = inbox.resume(incoming, 0, hanging, neverAborted);
   const ended = expect(first).rejects.toMatchObject({ code: "conflict" });
-  while ((await readdir(dir).catch(() => [])).length === 0 || (await readFile(join(dir, (await readdir(dir))[0] ?? ""))).length < 3);
+  await until("the first three bytes are on disk", async () => {
+    const [name] = await readdir(dir).catch(() => []);
+    return name !== undefined && (await readFile(join(dir, name))).length >= 3;
+  });
   expect(await inbox.receivedBytes(incoming)).toBe(3);
   await ended;
   expect(await readFile((await inbox.resume(incoming, 3, chunks("3456789"), neverAborted)) ?? "")).toEqual(content);

@@ -3,6 +3,7 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { beforeAll, expect, test, vi } from "vitest";
 import { DriverSocket } from "../../../../src/db/hosts/driver-socket.ts";
 import { RoleClient } from "../../../../src/db/hosts/role-client.ts";
+import { until } from "../../../support/base/until.ts";
 
 let port: number;
 let accepted: Promise<Socket>;
@@ -124,7 +125,8 @@ test("a reader that takes the place of the listener gets everything at its own p
   socket.on("data", listener);
   socket.resume();
   peer.write("for the listener");
-  await vi.waitFor(() => expect(listened).toEqual(["for the listener"]));
+  await until("the listener has got data", () => listened.length > 0);
+  expect(listened).toEqual(["for the listener"]);
 });
 
 test("more data than the buffer holds arrives complete, followed by the end", async () => {

@@ -104,7 +104,7 @@ test("the numbers of children and of waiting calls are limited, and long-lived c
 test("hooks that run for long leave git its places", async () => {
   const { gate } = gateOf({ maxChildren: 1 });
   const hook = await gate.startHook({ file: "/hook", args: [], directories: { gitDir: "/a.git" }, variables: {} }, neverAborted);
-  const child = await gate.start(revList, AbortSignal.timeout(1000));
+  const child = await gate.start(revList, neverAborted);
   await child[Symbol.asyncDispose]();
   await hook[Symbol.asyncDispose]();
 });

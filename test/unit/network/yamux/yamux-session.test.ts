@@ -2,6 +2,7 @@ import type { Duplex } from "node:stream";
 import { expect, test } from "vitest";
 import { systemClock } from "../../../../src/base/index.ts";
 import { YamuxSession, type YamuxStream } from "../../../../src/network/index.ts";
+import { until } from "../../../support/base/until.ts";
 import { duplexPair } from "../../../support/gossip/duplex-pair.ts";
 
 type Options = Partial<ConstructorParameters<typeof YamuxSession>[0]>;
@@ -72,7 +73,7 @@ test("a reader that stops holds up its own stream only, and no more than the win
   fast.end("quick");
   await expect.poll(() => accepted.length).toBe(2);
   expect(await textOf(accepted[1])).toBe("quick");
-  await expect.poll(() => slow.writableNeedDrain).toBe(true);
+  await until("the slow stream is full", () => slow.writableNeedDrain);
   let received = 0;
   accepted[0]?.on("data", (chunk: Buffer) => {
     received += chunk.length;
@@ -114,7 +115,7 @@ test("who ends a stream is seen even by who does not read", async () => {
   const { client, accepted } = start();
   const stream = client.open();
   stream.end("unread");
-  await expect.poll(() => accepted[0]?.peerHasEnded).toBe(true);
+  await until("the peer's end has arrived", () => accepted[0]?.peerHasEnded === true);
   expect(accepted[0]?.readableEnded).toBe(false);
 });
 

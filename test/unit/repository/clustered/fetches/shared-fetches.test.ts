@@ -9,6 +9,7 @@ import { SharedFetches } from "../../../../../src/repository/clustered/fetches/s
 import { deferred } from "../../../../support/base/deferred.ts";
 import { readAll } from "../../../../support/base/read-all.ts";
 import { SimClock } from "../../../../support/base/sim-clock.ts";
+import { until } from "../../../../support/base/until.ts";
 import { ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const oid = "1".repeat(40);
@@ -65,7 +66,7 @@ test.each(["a refusal", "an error"])("a client that waited for another one's ans
   });
   const first = fetch().catch((error: Error) => error.message);
   const second = fetch();
-  while (state.runs === 0) await new Promise(setImmediate);
+  await until("the first run has begun", () => state.runs > 0);
   asked.resolve();
   expect(await first).toMatch(kind === "an error" ? "broken" : "ERR upload-pack");
   expect(await second).toBe("the pack");
