@@ -3,9 +3,10 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
-import { until } from "../../support/base/until.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 import { git } from "../../support/git/stock-git.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
+import { whileTimePasses } from "../../support/server/step-node.ts";
 
 const repository = { storageName: "default", relativePath: "group/app.git" };
 const clientOf = (node: ServerNode) => new GitalyClient({ addresses: `grpc://${node.server.info.grpc}` });
@@ -21,17 +22,19 @@ async function cachedFiles({ dataDir }: ServerNode): Promise<string[]> {
 
 test("the second owner follows pushes and a repack, so that it downloads nothing after the first has crashed", async () => {
   await using fixture = await ServerFixture.open();
+  const clock = new SimClock();
   const nodes = new Map<string, ServerNode>();
   for (const name of ["n1", "n2", "n3"]) {
     const founder = nodes.get("n1");
     const flags = { "node-name": name, ...(founder && { "join-addr": `http://${founder.server.info.grpc}` }) };
-    const node = await fixture.start(name, flags, { env: { GITALY_CLUSTER_REPLICAS: "2" } });
+    const node = await fixture.start(name, flags, { clock, env: { GITALY_CLUSTER_REPLICAS: "2" } });
     await node.server.whenReady(neverAborted);
     nodes.set(name, node);
   }
+  await nodes.get("n1")?.advance(1000);
   for (const node of nodes.values()) {
     await using client = clientOf(node);
-    await until("the ring has three nodes", async () => (await client.cluster.status({})).siteCount === 3);
+    expect((await client.cluster.status({})).siteCount).toBe(3);
   }
   await using client = clientOf(nodes.get("n1") as ServerNode);
   const { owners } = await client.cluster.route({ repository });
@@ -46,21 +49,22 @@ test("the second owner follows pushes and a repack, so that it downloads nothing
     await git("-C", work, "push", "-q", `http://${first.server.info.http}/${repository.relativePath}`, "main");
   };
   const followed = async (packs: number) => {
-    await until("the second owner has the first's files, and no others", async () => {
-      const [ofFirst, ofSecond] = [await cachedFiles(first), await cachedFiles(second)];
-      return ofFirst.filter((path) => path.endsWith(".pack")).length === packs && ofFirst.join() === ofSecond.join();
-    });
+    // The writes of one second share a notification.
+    await first.advance(1000);
+    const files = await cachedFiles(first);
+    expect(files.filter((path) => path.endsWith(".pack"))).toHaveLength(packs);
+    expect(await cachedFiles(second)).toEqual(files);
   };
   for (let i = 0; i < 3; i++) await push();
   await followed(3);
   await client.repository.optimizeRepository({ repository, strategy: "STRATEGY_EAGER" });
   await followed(1);
 
-  await first.server.destroy();
+  await whileTimePasses([clock], first.server.destroy());
   const before = await downloadedBytes(second);
   expect(before).toBeGreaterThan(0);
   await using survivor = clientOf(second);
-  const { commit } = await survivor.commit.findCommit({ repository, revision: Buffer.from("main") });
+  const { commit } = await whileTimePasses([clock], survivor.commit.findCommit({ repository, revision: Buffer.from("main") }));
   expect(commit?.id).toBe((await git("-C", work, "rev-parse", "main")).trim());
   expect([await downloadedBytes(second), await downloadedBytes(bystander)]).toEqual([before, 0]);
 });
