@@ -80,7 +80,7 @@ export async function openRepositories(
   const meter = new ReadMeter({ clock });
   const linkedPacks = new LinkedPacks();
   const housekeeping = new ClusteredHousekeeping({ logger, storage, cache, git, linkedPacks });
-  const fetches = new SharedFetches({ maxDiskBytes: config.cache.maxAnswerBytes }, { clock, logger, metrics, cache, git });
+  const fetches = new SharedFetches({ maxDiskBytes: config.cache.maxAnswerBytes }, { clock, logger, metrics, tasks, cache, git });
   closing.use("shared fetches", fetches, dispose);
   const { publicUrl, onOutage } = config.objectStorage;
   const publicObjects = publicUrl === undefined ? undefined : openPublicObjects(publicUrl, { clock, random, store });

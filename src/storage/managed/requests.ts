@@ -73,7 +73,7 @@ export class Requests implements AsyncDisposable {
     );
     this.#upGauge = deps.metrics.gauge(
       "gitaly_storage_answers",
-      "1 if the last request to the object store succeeded, else 0. An idle node sends one every 3 seconds.",
+      "1 if the last request to the object store succeeded, else 0. An idle node sends one every 2 to 3 seconds.",
     );
     this.#upGauge.set(1);
   }

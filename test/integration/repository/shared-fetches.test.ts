@@ -2,26 +2,28 @@ import { randomBytes } from "node:crypto";
 import { readdir, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { neverAborted } from "../../../src/base/index.ts";
+import { neverAborted, systemClock } from "../../../src/base/index.ts";
 import { encodePkt } from "../../../src/git/protocol/pkt-line.ts";
 import { createMetrics } from "../../../src/observability/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
-import { until } from "../../support/base/until.ts";
 import { git, runGit } from "../../support/git/stock-git.ts";
 import { type ServicesNode, startServicesNode } from "../../support/grpc/services-node.ts";
+import { SteppedTasks } from "../../support/tasks/step-tasks.ts";
 
 const name = { storageName: "default", relativePath: "a.git" };
 const megabytes = 3;
 let dir: Awaited<ReturnType<typeof tempDir>>;
 let node: ServicesNode;
 let metrics: ReturnType<typeof createMetrics>;
+let tasks: SteppedTasks;
 let work: string;
 let clones = 0;
 
 beforeEach(async () => {
   dir = await tempDir();
   metrics = createMetrics();
-  node = await startServicesNode(dir.path, "n1", { fetches: {}, metrics });
+  tasks = new SteppedTasks(systemClock);
+  node = await startServicesNode(dir.path, "n1", { fetches: {}, metrics, tasks });
   work = join(dir.path, "work");
   await node.storage.create("a.git", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
   await git("init", "-q", "-b", "main", work);
@@ -65,10 +67,9 @@ test.each([
   expect([...together, await clone(...options)]).toEqual(Array.from({ length: 7 }, () => commits));
   expect([await count("computed"), await count("shared")]).toEqual([1, 6]);
   const isLarge = !options.includes("--filter=blob:none");
-  await until(
-    "only a large response is kept on disk, and none in memory",
-    async () => (await kept("disk")) > megabytes * 1e6 === isLarge && (await kept("memory")) < 1e5,
-  );
+  await tasks.idle();
+  expect((await kept("disk")) > megabytes * 1e6).toBe(isLarge);
+  expect(await kept("memory")).toBeLessThan(1e5);
 });
 
 test("a clone has what was pushed before it, also after a force push, a new tag and a compaction", async () => {
@@ -169,10 +170,11 @@ test("clients that wait for the same answer all get it although git finds a dama
 test("answers that do not fit into their disk space reach those who read them already, and are not kept", async () => {
   await node[Symbol.asyncDispose]();
   metrics = createMetrics();
-  node = await startServicesNode(dir.path, "n2", { fetches: { maxDiskBytes: 1e6 }, metrics });
+  node = await startServicesNode(dir.path, "n2", { fetches: { maxDiskBytes: 1e6 }, metrics, tasks });
   expect(await Promise.all([clone(), clone(), clone()])).toEqual(Array.from({ length: 3 }, () => ["second", "first"]));
   const before = await count("computed");
   await clone();
   expect(await count("computed")).toBe(before + 1);
-  await until("the kept responses are dropped", async () => (await kept("disk")) + (await kept("memory")) < 1e5);
+  await tasks.idle();
+  expect((await kept("disk")) + (await kept("memory"))).toBeLessThan(1e5);
 });

@@ -26,6 +26,7 @@ import {
   type PublicObjects,
   type RepositoryStorage,
 } from "../../../src/storage/index.ts";
+import type { TaskMonitor } from "../../../src/tasks/index.ts";
 import { startSmartHttpFront } from "../repository/smart-http-front.ts";
 import { ServicesFixture } from "./services-fixture.ts";
 
@@ -59,6 +60,8 @@ export async function startServicesNode(
     /** Default: each client gets an answer of its own, so that each clone shows the present packs. */
     fetches?: Partial<SharedFetchesOptions>;
     metrics?: Metrics;
+    /** Monitors the shared fetches. */
+    tasks?: TaskMonitor;
     publicUrl?: string;
     hooks?: Partial<HooksOptions>;
     git?: Partial<GitOptions>;
@@ -77,7 +80,8 @@ export async function startServicesNode(
   const git = await createGit(change.git ?? {}, shared);
   const linkedPacks = new LinkedPacks();
   const upkeep = new ClusteredHousekeeping({ ...shared, storage: probed, cache, git, linkedPacks });
-  const fetches = new SharedFetches(change.fetches ?? { maxDiskBytes: 0 }, { ...shared, metrics: change.metrics ?? noMetrics, cache, git });
+  const { metrics = noMetrics, tasks } = change;
+  const fetches = new SharedFetches(change.fetches ?? { maxDiskBytes: 0 }, { ...shared, metrics, tasks, cache, git });
   const publicObjects = change.publicUrl === undefined ? undefined : openPublicObjects(change.publicUrl, { ...shared, store });
   const fixture = new ServicesFixture();
   const clustered = new ClusteredRepositories(

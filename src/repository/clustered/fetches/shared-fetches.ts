@@ -4,6 +4,7 @@ import { attribute, type Clock, CodedError, requesterOf } from "../../../base/in
 import type { RepositoryCache, RepositoryPin } from "../../../cache/index.ts";
 import { type FetchCommand, type Git, readFetchRequest, type UploadPackOptions } from "../../../git/index.ts";
 import type { Counter, Logger, Metrics } from "../../../observability/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../../tasks/index.ts";
 import { repairingUploadPack } from "../repairing-upload-pack.ts";
 import { blockBytes } from "./file-blocks.ts";
 import { responseKey } from "./response-key.ts";
@@ -28,7 +29,7 @@ const defaultSharedFetchesOptions: SharedFetchesOptions = {
   maxResponses: 1000,
 };
 
-export interface SharedFetchesDeps {
+export interface SharedFetchesDeps extends MonitorDeps {
   readonly cache: RepositoryCache;
   readonly git: Git;
   readonly clock: Clock;
@@ -62,10 +63,12 @@ export class SharedFetches implements Disposable {
   readonly #entries = new Map<string, Entry>();
   readonly #usage = new ResponseUsage();
   readonly #fetches: Counter;
+  readonly #writes: TaskTracker;
 
   constructor(options: Partial<SharedFetchesOptions>, deps: SharedFetchesDeps) {
     this.#options = { ...defaultSharedFetchesOptions, ...options };
     this.#deps = deps;
+    this.#writes = new TaskTracker("fetch_response_write", deps);
     this.#fetches = deps.metrics.counter(
       "gitaly_cluster_fetches_total",
       "Fetches by whether git computed the response or a shared response was reused",
@@ -189,7 +192,7 @@ export class SharedFetches implements Disposable {
     const writing = this.#write(entry, entry.writing).finally(() => {
       if (entry.writing === writing) entry.writing = undefined;
     });
-    entry.writing = writing;
+    entry.writing = this.#writes.track(writing);
   }
 
   async #write(entry: Entry, before: Promise<void> | undefined): Promise<void> {
