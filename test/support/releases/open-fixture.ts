@@ -6,7 +6,7 @@ import { json } from "node:stream/consumers";
 import pg from "pg";
 import { startEmbeddedPostgres } from "../../../src/catalog/embedded/embedded-postgres.ts";
 import { listenHttp } from "../http/stub-http.ts";
-import { freeUdpTcpPort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 import { type GitalyProcess, type ReadyFacts, removeDataDirs, withoutDatabase } from "../server/gitaly-process.ts";
 import { type Bucket, loadBucket } from "./bucket.ts";
 import { currentBuild } from "./builds.ts";
@@ -119,7 +119,7 @@ export class OpenedFixture implements Stage, AsyncDisposable {
   async #relocate(): Promise<void> {
     const replacements = new Map([[this.manifest.root, this.dir]]);
     for (const [name, recorded] of Object.entries(this.manifest.gossip)) {
-      const address = `127.0.0.1:${await freeUdpTcpPort()}`;
+      const address = `127.0.0.1:${await reservePort()}`;
       this.#gossip.set(name, address);
       replacements.set(recorded, address);
     }

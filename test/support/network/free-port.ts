@@ -1,1 +1,0 @@
-export { reservePort as freeUdpTcpPort } from "./reserved-port.ts";
