@@ -156,8 +156,8 @@ export class PeriodicTask implements MonitoredTask {
   }
 }
 
-/** The error's message, with the response of the store or the server if it has one. */
+/** The error's message, with the server's response or the reason if it has one. */
 function describe(error: unknown): string {
-  const response = CodedError.is(error) ? error.fields["answer"] : undefined;
-  return `${error instanceof Error ? error.message : String(error)}${typeof response === "string" && response !== "" ? ` (${response})` : ""}`;
+  const detail = CodedError.is(error) ? (error.fields["answer"] ?? error.fields["reason"]) : undefined;
+  return `${error instanceof Error ? error.message : String(error)}${typeof detail === "string" && detail !== "" ? ` (${detail})` : ""}`;
 }

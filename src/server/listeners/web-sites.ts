@@ -13,7 +13,7 @@ export function createWebSites({ auth }: Pick<Config, "auth">, parts: NodeParts,
   const { repositories, lfs, storageNames, memory } = services;
   const text = closing.use("text renderer", new TextRenderer({}, { clock, logger }), disposeAsync);
   const lastCommits = closing.use("last commits", new LastCommits({ repositories, clock, logger, tasks }), disposeAsync);
-  const cluster = new ClusterOverview({ token: auth.token, tls: tls.forCalls }, { services, clock });
+  const cluster = new ClusterOverview({ token: auth.token, tls: tls.forCalls }, { services, clock, tasks });
   closing.use("cluster overview", cluster, disposeAsync);
   return [
     createApi({ repositories, lfs, storageNames, clock, memory }),

@@ -4,13 +4,14 @@ import { nodeStatus, type ServicesDeps } from "../../grpc/services/index.ts";
 import type { ClusterSnapshot, ClusterStatusSource, NodeReport, RepositoryOwners } from "../../http/ui/index.ts";
 import type { Ring } from "../../ring/index.ts";
 import { explainOwners, gainedOwners, type MemberInfo, ringWithout } from "../../routing/index.ts";
+import type { MonitorDeps } from "../../tasks/index.ts";
 import { clusterNode, standaloneNode } from "./cluster-node.ts";
 import { MemberLog } from "./member-log.ts";
 import { MemberReports } from "./member-reports.ts";
 import { reportOf } from "./report-of.ts";
 import { RingShares } from "./ring-shares.ts";
 
-export interface ClusterOverviewDeps {
+export interface ClusterOverviewDeps extends MonitorDeps {
   readonly services: ServicesDeps;
   readonly clock: Clock;
 }
@@ -37,7 +38,7 @@ export class ClusterOverview implements ClusterStatusSource, AsyncDisposable {
       await using client = peerClient(grpcPeerOf(member), credentials);
       return reportOf(await client.cluster.status({}, { signal }));
     };
-    this.#reports = new MemberReports({ fetchReport, clock });
+    this.#reports = new MemberReports({ fetchReport, clock, tasks: deps.tasks });
   }
 
   read(): Promise<ClusterSnapshot> {

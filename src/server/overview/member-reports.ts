@@ -1,5 +1,6 @@
 import { abortable, type Clock, CodedError, Semaphore, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { MemberInfo } from "../../routing/index.ts";
+import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 
 /** The outcome of the last request to a member. */
 export interface PollResult<Report> {
@@ -8,7 +9,7 @@ export interface PollResult<Report> {
   readonly report: Report | undefined;
 }
 
-export interface MemberReportsDeps<Report> {
+export interface MemberReportsDeps<Report> extends MonitorDeps {
   /** Requests a member's status. */
   readonly fetchReport: (member: MemberInfo, signal: AbortSignal) => Promise<Report>;
   readonly clock: Clock;
@@ -17,6 +18,7 @@ export interface MemberReportsDeps<Report> {
 const requestTimeoutMs = 1000;
 const maxConcurrent = 16;
 const pauseMs = 2000;
+const maxOverdueMs = 5000;
 /** In a large cluster, polling would otherwise keep this node busy. */
 const pausePerMemberMs = 50;
 
@@ -27,16 +29,20 @@ export class MemberReports<Report> implements AsyncDisposable {
   readonly #results = new Map<string, PollResult<Report>>();
   #nextRoundMs = Number.NEGATIVE_INFINITY;
   #round: Promise<void> | undefined;
+  readonly #polls: TaskTracker;
 
   constructor(deps: MemberReportsDeps<Report>) {
     this.#deps = deps;
+    this.#polls = new TaskTracker("member_poll", deps);
   }
 
   /** The last results by member name. Starts a new poll if the last one is old, without waiting for it. */
   read(members: readonly MemberInfo[]): ReadonlyMap<string, PollResult<Report>> {
     const { clock } = this.#deps;
     if (!this.#round && !this.#stop.signal.aborted && clock.monotonic() >= this.#nextRoundMs) {
-      this.#round = this.#poll(members).finally(() => {
+      // Nobody has read for a while, so the results may describe a state that is long gone.
+      if (clock.monotonic() > this.#nextRoundMs + maxOverdueMs) this.#results.clear();
+      this.#round = this.#polls.track(this.#poll(members)).finally(() => {
         this.#round = undefined;
         this.#nextRoundMs = clock.monotonic() + pauseMs + members.length * pausePerMemberMs;
       });

@@ -8,7 +8,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 export function bootstrap(deps: Pick<ServicesDeps, "bootstrap" | "view">) {
   return async (request: BootstrapRequest__Output, call: CallContext): Promise<BootstrapResponse> => {
     const response = await deps.bootstrap(request.storeProbe, call.signal);
-    if (!response) throw new CodedError("node_unavailable", "this node has no store yet", {}, { retryAfterMs: 1000 });
+    if (!response) throw new CodedError("node_unavailable", "the node is still starting", {}, { retryAfterMs: 1000 });
     // Members re-resolve their join addresses periodically.
     const isMember = deps.view().members.some(({ name, status }) => name === request.node && status === "ready");
     call.logger[isMember || request.storeProbe !== "" ? "debug" : "info"]("sent the cluster's settings to a joining node", {

@@ -72,10 +72,13 @@ export function checkSummaries(nodes: readonly ClusterNode[]): readonly CheckSum
   const all = nodes.flatMap(({ name: node, isResponding, report }) =>
     isResponding && report ? report.checks.map((check) => ({ node, ...check })) : [],
   );
+  // A node lists some checks only while they fail.
+  const responding = nodes.filter(({ isResponding, report }) => isResponding && report).length;
   const summaries = [...new Set(all.map(({ name }) => name))].map((name) => {
     const same = all.filter((check) => check.name === name);
     const remarks = same.filter(({ ok, message }) => !ok || message !== "").map(({ node, ok, message }) => ({ node, ok, message }));
-    return { name, nodes: same.length, failed: same.filter(({ ok }) => !ok).length, remarks };
+    const failed = same.filter(({ ok }) => !ok).length;
+    return { name, nodes: failed > 0 ? responding : same.length, failed, remarks };
   });
   return [...summaries.filter(({ failed }) => failed > 0), ...summaries.filter(({ failed }) => failed === 0)];
 }

@@ -63,6 +63,11 @@ test("checks are counted over the nodes that answer, those that fail first", () 
   ]);
 });
 
+test("a check that nodes list only while it fails is counted over all responding nodes", () => {
+  const checks = [{ name: "background_tasks", ok: false, message: "expiry has failed" }];
+  expect(checkSummaries([clusterNode("a"), clusterNode("b", { report: nodeReport({ checks }) })])).toMatchObject([{ nodes: 2, failed: 1 }]);
+});
+
 test("small shares keep a digit", () => {
   expect([0, 0.004, 0.1, 1 / 3, 1].map(formatPercent)).toEqual(["0 %", "0.4 %", "10 %", "33 %", "100 %"]);
 });

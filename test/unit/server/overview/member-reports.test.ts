@@ -42,6 +42,16 @@ test("members are asked while somebody reads, and one that hangs does not hide t
   expect([...reports.read([]).keys()]).toEqual([]);
 });
 
+test("a reader after a long pause gets no outdated reports", async () => {
+  const clock = new SimClock();
+  await using reports = new MemberReports({ fetchReport: async () => clock.monotonic(), clock });
+  reports.read([memberInfo("a")]);
+  await clock.advance(20_000);
+  expect(reports.read([memberInfo("a")]).size).toBe(0);
+  await clock.advance(100);
+  expect(reports.read([memberInfo("a")]).get("a")).toEqual({ isResponding: true, report: 20_000 });
+});
+
 test("closing ends the questions that still run", async () => {
   const ask = (_member: unknown, signal: AbortSignal) =>
     new Promise<string>((_resolve, reject) => onAbort(signal, () => reject(signal.reason)));
