@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { type Clock, MemoryBudget, neverAborted, packageRoot, type Random } from "../base/index.ts";
 import type { Logger, Metrics, Tracer } from "../observability/index.ts";
 import { withoutHidden } from "../refs/index.ts";
-import type { MonitorDeps } from "../tasks/index.ts";
+import { type MonitorDeps, TaskTracker } from "../tasks/index.ts";
 import { uploadArchive } from "./archive/upload-archive.ts";
 import { DiffTreePool } from "./diffs/diff-tree-pool.ts";
 import { negotiatedFetch } from "./fetch/negotiated-fetch.ts";
@@ -127,7 +127,9 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     const receivePack = new ReceivePack(all, pushDeps);
     const objects = new ObjectReader(all, pool);
     const diffs = new DiffTreePool({ gate, pool, clock, random: deps.random, tasks: deps.tasks });
-    const output: Git["output"] = (view, command, signal) => commandOutput({ gate, diffs, dir }, view, command, signal);
+    const draftRemovals = new TaskTracker("draft_removal", deps);
+    const createDraft: Git["createDraft"] = (format) => ObjectDraft.create(dir, format, draftRemovals);
+    const output: Git["output"] = (view, command, signal) => commandOutput({ gate, diffs, createDraft }, view, command, signal);
     const graphs = new GraphReader(output);
     const packer = new Packer(gate);
     const remoteDeps = {
@@ -162,7 +164,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       readObject: (view, revision, options, signal) => objects.read(view, revision, options, signal),
       readMany: (view, revisions, as, signal) => objects.readMany(view, revisions, as, signal),
       describeObject: (view, revision, options, signal) => objects.describe(view, revision, options, signal),
-      createDraft: (format) => ObjectDraft.create(dir, format),
+      createDraft,
       output,
       commitGraph: (view, request, signal) => graphs.read(view, request, signal),
       holdsExactly: (view, tips, signal) => holdsExactly(gate, view, tips, signal),

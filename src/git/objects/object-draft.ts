@@ -5,6 +5,7 @@ import { promisify } from "node:util";
 import { constants, deflate, inflateSync } from "node:zlib";
 import { errnoOf } from "../../base/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
+import type { TaskTracker } from "../../tasks/index.ts";
 import { privateSubdirectory } from "../private-subdirectory.ts";
 import { type NewObject, objectIdOf } from "../push/make-pack.ts";
 
@@ -16,15 +17,17 @@ const foldersPerBatch = 8;
 export class ObjectDraft implements AsyncDisposable {
   readonly objectDir: string;
   readonly #format: ObjectFormat;
+  readonly #removals: TaskTracker;
 
-  private constructor(objectDir: string, format: ObjectFormat) {
+  private constructor(objectDir: string, format: ObjectFormat, removals: TaskTracker) {
     this.objectDir = objectDir;
     this.#format = format;
+    this.#removals = removals;
   }
 
   /** Makes an empty directory inside `dir`. */
-  static async create(dir: string, format: ObjectFormat): Promise<ObjectDraft> {
-    return new ObjectDraft(await privateSubdirectory(dir, "draft-"), format);
+  static async create(dir: string, format: ObjectFormat, removals: TaskTracker): Promise<ObjectDraft> {
+    return new ObjectDraft(await privateSubdirectory(dir, "draft-"), format, removals);
   }
 
   /** Returns the id of the object. */
@@ -62,7 +65,7 @@ export class ObjectDraft implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     // Not awaited. Leftovers are removed with the parent directory.
-    void rm(this.objectDir, { recursive: true, force: true }).catch(() => {});
+    this.#removals.spawn(rm(this.objectDir, { recursive: true, force: true }));
   }
 }
 

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import type { DiffTreePool } from "../diffs/diff-tree-pool.ts";
-import type { ReadCommand } from "../git.ts";
-import { ObjectDraft } from "../objects/object-draft.ts";
+import type { Git, ReadCommand } from "../git.ts";
+import type { ObjectDraft } from "../objects/object-draft.ts";
 import { objectIdOf } from "../push/make-pack.ts";
 import type { RepositorySnapshot, RepositoryView } from "../repository-view.ts";
 import { feed } from "./feed.ts";
@@ -11,13 +11,12 @@ import { type GitInvocation, gitFailed, type ProcessGate } from "./process-gate.
 export interface CommandOutputDeps {
   readonly gate: ProcessGate;
   readonly diffs: DiffTreePool;
-  /** A directory for small private files. */
-  readonly dir: string;
+  readonly createDraft: Git["createDraft"];
 }
 
 /** Runs a command that reads `view` and yields its output. Errors: `git_failed` with the exit code, those of the gate. */
 export async function* commandOutput(
-  { gate, diffs, dir }: CommandOutputDeps,
+  { gate, diffs, createDraft }: CommandOutputDeps,
   view: RepositoryView,
   request: ReadCommand,
   signal: AbortSignal,
@@ -30,7 +29,7 @@ export async function* commandOutput(
     // The input may come from another child, which must get its permit first.
     const first = await source?.next();
     const snapshot = await view.snapshot(signal, { withRefs });
-    await using own = trees.length > 0 ? await ObjectDraft.create(dir, view.objectFormat) : undefined;
+    await using own = trees.length > 0 ? await createDraft(view.objectFormat) : undefined;
     for (const content of trees) await own?.add({ type: "tree", content });
     const directories = withDraft(snapshot, draft ?? own);
     const attributes = attributeSettings(view, request.attributesFile);
