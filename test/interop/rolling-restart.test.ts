@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
+import { simRandom } from "../support/base/sim-random.ts";
 import { until } from "../support/base/until.ts";
 import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 import { haproxyMissing } from "../support/db/haproxy.ts";
@@ -10,8 +11,10 @@ import { git, runGit } from "../support/git/stock-git.ts";
 import { reserveListeners, reservePort } from "../support/network/reserved-port.ts";
 import { PeerHome } from "../support/project/peer-home.ts";
 import { peerSuite } from "../support/project/peer-suite.ts";
-import { sized } from "../support/project/soak.ts";
+import { sized, testSeed } from "../support/project/soak.ts";
 import { gitaly } from "../support/server/gitaly-process.ts";
+
+const random = simRandom(testSeed());
 
 const { missing, required } = peerSuite("rolling-restart", haproxyMissing());
 const { nodes, users } = sized({ ci: { nodes: 3, users: 6 }, soak: { nodes: 5, users: 10 } });
@@ -41,7 +44,7 @@ async function useGit(url: string, dir: string, branch: string, isOver: () => bo
     await run("clone", "--quiet", "--bare", "--single-branch", "--branch", branch, url, clone);
     const heads = await Promise.all([dir, clone].map((at) => runGit(["-C", at, "rev-parse", branch])));
     if (heads[0]?.stdout !== heads[1]?.stdout) failures.push(`a clone lacks the last push to ${branch}`);
-    await delay(Math.random() * 2000);
+    await delay(random.float() * 2000);
   }
   return { count, failures };
 }

@@ -12,6 +12,8 @@ import { manyPacks } from "../../support/git/many-packs.ts";
 import { git, runGit } from "../../support/git/stock-git.ts";
 import { boundMember, type ServicesNode, startServicesNode } from "../../support/grpc/services-node.ts";
 
+let commits = 0;
+
 let dir: Awaited<ReturnType<typeof tempDir>>;
 let node: ServicesNode;
 /** What the node has fetched from the store. */
@@ -45,7 +47,7 @@ async function create(objectFormat: "sha1" | "sha256" = "sha1"): Promise<void> {
 
 /** Pushes a commit that changes one line of a file. */
 async function push(ref = "main", ...options: string[]): Promise<string> {
-  await appendFile(join(work, "file"), `line ${Math.random()}\n`);
+  await appendFile(join(work, "file"), `line ${++commits}\n`);
   await git("-C", work, "add", ".");
   await git("-C", work, "commit", "-q", "-m", "change", ...options);
   await git("-C", work, "push", "-q", "--force", `${node.url}/a.git`, `HEAD:refs/heads/${ref}`);

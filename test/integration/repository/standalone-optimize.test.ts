@@ -9,6 +9,8 @@ import { tempDir } from "../../support/base/temp-dir.ts";
 import { TempRepo } from "../../support/git/temp-repo.ts";
 import { named, type StandaloneNode, startStandaloneNode } from "../../support/repository/standalone-node.ts";
 
+let commits = 0;
+
 let dir: Awaited<ReturnType<typeof tempDir>>;
 let node: StandaloneNode;
 let work: TempRepo;
@@ -35,7 +37,7 @@ async function create(path: string, pushes = 1): Promise<void> {
 }
 
 async function push(path: string): Promise<string> {
-  const oid = await work.commit("a.txt", `${Math.random()}\n`);
+  const oid = await work.commit("a.txt", `${++commits}\n`);
   await work.git("push", "-q", "--force", `${node.url}/${path}`, "HEAD:refs/heads/main");
   return oid;
 }

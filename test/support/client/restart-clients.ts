@@ -2,6 +2,10 @@ import { setTimeout as delay } from "node:timers/promises";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { encodePkt } from "../../../src/git/protocol/pkt-line.ts";
 import { BranchHistory, type NewCommit } from "../../bench/load-commits.ts";
+import { simRandom } from "../base/sim-random.ts";
+import { testSeed } from "../project/soak.ts";
+
+const random = simRandom(testSeed());
 
 export interface RestartClientOptions {
   readonly number: number;
@@ -60,7 +64,7 @@ export async function runRestartClient(options: RestartClientOptions, log: Resta
       const { commit } = await client.commit.findCommit({ repository, revision: Buffer.from(ref) });
       if (commit?.id !== oid) throw new Error(`a push is lost: ${ref} is ${commit?.id} and not ${oid}`);
     });
-    await delay(Math.random() * maxPauseMs);
+    await delay(random.float() * maxPauseMs);
   }
 }
 

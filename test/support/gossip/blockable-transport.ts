@@ -1,4 +1,8 @@
 import { formatAddress, type GossipAddress, type GossipStream, type Transport, type TransportHandlers } from "../../../src/gossip/index.ts";
+import { simRandom } from "../base/sim-random.ts";
+import { testSeed } from "../project/soak.ts";
+
+const random = simRandom(testSeed());
 
 /** Wraps a transport. Packets and streams to some addresses are lost, as in a partitioned or unreliable network. */
 export class BlockableTransport implements Transport {
@@ -32,7 +36,7 @@ export class BlockableTransport implements Transport {
 
   sendPacket(bytes: Uint8Array, to: GossipAddress): void {
     this.largestPacketBytes = Math.max(this.largestPacketBytes, bytes.length);
-    if (!this.#blocked.has(formatAddress(to)) && Math.random() >= this.lossShare) this.#inner.sendPacket(bytes, to);
+    if (!this.#blocked.has(formatAddress(to)) && random.float() >= this.lossShare) this.#inner.sendPacket(bytes, to);
   }
 
   async dial(to: GossipAddress, signal: AbortSignal): Promise<GossipStream> {
