@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { GitalyClient } from "../../../src/client/index.ts";
-import { preciseProcessorMs, processorMs, treeProcessorMs } from "../../support/base/processor-time.ts";
+import { ownProcessorMs, preciseProcessorMs, treeProcessorMs } from "../../support/base/processor-time.ts";
 import { until } from "../../support/base/until.ts";
 import { nodeClient } from "../../support/client/node-client.ts";
 import type { Build } from "../../support/releases/builds.ts";
@@ -61,7 +61,7 @@ export class MeasuredNode implements AsyncDisposable {
   /** CPU time per second without requests. Clock ticks are too coarse for the node's own threads. */
   async measureIdle(ms: number): Promise<Sample> {
     const { pid } = this.#running.facts;
-    const cpuMs = () => preciseProcessorMs(pid) + treeProcessorMs(pid) - processorMs(pid);
+    const cpuMs = () => preciseProcessorMs(pid) + treeProcessorMs(pid) - ownProcessorMs(pid);
     await this.#cpuMsOnceQuiet();
     const beforeMs = cpuMs();
     const wallMs = await timed(() => delay(ms));

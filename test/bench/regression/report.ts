@@ -17,11 +17,13 @@ export interface RowResult {
 export interface Comparison {
   /** The geometric mean of the rounds' ratios. */
   readonly ratio: number;
-  /** Three standard errors of that mean, as a factor of at least 1. Undefined with too few rounds. */
+  /** The 99% confidence interval of that mean, as a factor of at least 1. Undefined with too few rounds. */
   readonly noise: number | undefined;
 }
 
 const minRounds = 3;
+/** The standard errors in a 99% confidence interval, from `minRounds` rounds on. With more rounds, three are enough. */
+const studentT = [9.92, 5.84, 4.6, 4.03, 3.71, 3.5, 3.36, 3.25, 3.17, 3.11, 3.05];
 /** A smaller change is not reported, however well the rounds agree: the kernel counts CPU time in steps of 10 ms. */
 const minChange = 1.05;
 
@@ -37,7 +39,10 @@ export function compare(ours: readonly number[], theirs: readonly number[]): Com
   if (logs.length === 0 || !logs.every(Number.isFinite)) return undefined;
   const center = mean(logs);
   const variance = logs.reduce((sum, log) => sum + (log - center) ** 2, 0) / (logs.length - 1);
-  return { ratio: Math.exp(center), noise: logs.length < minRounds ? undefined : Math.exp(3 * Math.sqrt(variance / logs.length)) };
+  return {
+    ratio: Math.exp(center),
+    noise: logs.length < minRounds ? undefined : Math.exp((studentT[logs.length - minRounds] ?? 3) * Math.sqrt(variance / logs.length)),
+  };
 }
 
 export function tableHeader(releases: readonly string[]): readonly string[] {

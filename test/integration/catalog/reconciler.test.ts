@@ -1,9 +1,11 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
 import { Reconciler, type ReconcilerDeps, type ReconcilerOptions, type RepositorySource } from "../../../src/catalog/index.ts";
+import { claimMark } from "../../../src/catalog/reconcile/mark.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { HeldClock } from "../../support/base/held-clock.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
+import { until } from "../../support/base/until.ts";
 import { type CatalogScene, openCatalogScene } from "../../support/catalog/catalog-scene.ts";
 import { type PostgresCluster, startPostgresCluster } from "../../support/db/postgres-cluster.ts";
 import { SteppedTasks } from "../../support/tasks/step-tasks.ts";
@@ -93,6 +95,8 @@ test("changes that a node never recorded are found on request: new repositories,
   await scene.push("b.git");
   await scene.remove("c.git");
   await scene.create("d.git");
+  // Node and database date request and comparison separately, so the two must lie further apart than any delay of a response.
+  await sql("UPDATE gitaly.reconciliation SET started_at = started_at - interval '10 minutes'");
   node.ask();
   await node.look();
   expect(await scene.rowOf("c.git")).toMatchObject({ removed: true });
@@ -114,8 +118,16 @@ test("only one of many nodes compares, once per reason", async () => {
   await othersLook();
   expect([first.runs, counter.runs, await hasFinished()]).toEqual([1, 0, true]);
   two.ask();
-  for (const node of [one, three, two, one, three, two]) await node.look();
+  for (const node of [one, three]) await node.look();
+  // A response that is slower than the time since the last comparison leaves the request for the next look.
+  await until("the node that was asked has compared", () => two.look().then(() => counter.runs > 0));
+  for (const node of [one, three, two]) await node.look();
   expect([first.runs, counter.runs, await hasFinished()]).toEqual([1, 1, true]);
+});
+
+test("of two nodes that both find a comparison due, only one gets the lease", async () => {
+  const claim = (holder: string) => claimMark(scene.database, { clusterId, holder, leaseMs: 3_600_000 }, neverAborted);
+  expect([await claim("n1"), await claim("n2")]).toEqual([true, false]);
 });
 
 test("another node takes over when the lease of a node that died during a comparison has expired", async () => {

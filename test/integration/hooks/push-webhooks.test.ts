@@ -64,9 +64,9 @@ test("webhooks are asked before refs move and told afterwards, and what they say
   answer = ({ moment }, response) => say(response, { message: `${moment} is fine` });
   await using s = await scene();
   const oid = await s.work.commit("a.txt", "one\n");
-  const beforeSeconds = Math.floor(Date.now() / 1000);
+  const beforeSeconds = Math.floor(clock.now() / 1000);
   const { stderr } = await s.work.tryGit("push", "-q", "-o", "quick", "origin", "main");
-  const afterSeconds = Math.ceil(Date.now() / 1000);
+  const afterSeconds = Math.ceil(clock.now() / 1000);
   expect(stderr.match(/\S+ is fine/g)).toEqual(["pre-receive is fine", "update is fine", "post-receive is fine"]);
   const refs = [{ name: "refs/heads/main", old: zero, new: oid }];
   const facts = { version: 1, storage: "default", repository: s.path, user: "ann", refs };

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { systemRandom } from "../../../src/base/index.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
+import { noJitter } from "../../support/base/sim-random.ts";
 import { nodeClient } from "../../support/client/node-client.ts";
 import { startPostgresCluster } from "../../support/db/postgres-cluster.ts";
 import { pushBody, sendPush } from "../../support/git/raw-push.ts";
@@ -39,7 +40,7 @@ const onDirectory = {
 };
 
 /** Every jittered interval gets its middle value, whatever the order in which tasks draw. */
-const withoutJitter = { ...systemRandom, float: () => 0.5, int: (below: number) => Math.floor(below / 2) };
+const withoutJitter = { ...noJitter, bytes: systemRandom.bytes };
 
 test("the costs on a bucket, with read leases", async () => {
   const clock = new SimClock();

@@ -90,7 +90,7 @@ const faults: readonly Fault[] = [
     inCi: ["one", "all"],
     inject: (host, { store }) => host.setFirewall({ output: [`tcp dport ${store.port} drop`] }),
     message: /object_storage: the object store does not respond[\s\S]*ring: withdrawn: .*although a peer reaches it/,
-    messageIfAll: /^object_storage: the object store does not respond$/,
+    messageIfAll: /^object_storage: the object store does not respond(\nbackground_tasks: .*)?$/,
     ring: [2, 3],
     isOutage: true,
   },
@@ -98,7 +98,7 @@ const faults: readonly Fault[] = [
     name: "a database that becomes silent",
     inCi: ["one"],
     inject: (host, { database }) => host.setFirewall({ output: [`tcp dport ${database.port} drop`] }),
-    message: /^database: .*database\.url$/,
+    message: /^database: .*database\.url(\nbackground_tasks: .*)?$/,
     ring: [3, 3],
   },
 ];

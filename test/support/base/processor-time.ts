@@ -14,6 +14,12 @@ export function preciseProcessorMs(pid: number): number {
   );
 }
 
+/** The part of {@link processorMs} that the process has used itself. */
+export function ownProcessorMs(pid: number): number {
+  const [user = 0, system = 0] = ticksOf(`/proc/${pid}/stat`);
+  return (user + system) * 10;
+}
+
 /** Processor time of the thread that runs a process's JavaScript, in the same steps. */
 export function mainThreadMs(pid: number): number {
   const [user = 0, system = 0] = ticksOf(`/proc/${pid}/task/${pid}/stat`);

@@ -1,7 +1,9 @@
 // The runner executes this module before each test file, in the file's worker.
-import { existsSync, readFileSync } from "node:fs";
+
+import { existsSync } from "node:fs";
 import fc from "fast-check";
 import { afterAll } from "vitest";
+import { processorMs } from "../base/processor-time.ts";
 import { testSeed } from "./soak.ts";
 
 declare module "vitest" {
@@ -13,12 +15,7 @@ declare module "vitest" {
 
 fc.configureGlobal({ seed: testSeed() });
 
-/** The sum of utime, stime, cutime and cstime, which Linux counts in hundredths of a second. */
-function cpuSeconds(): number {
-  const stat = readFileSync("/proc/self/stat", "latin1");
-  const fieldsAfterName = stat.slice(stat.lastIndexOf(") ") + 2).split(" ");
-  return fieldsAfterName.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks), 0) / 100;
-}
+const cpuSeconds = () => processorMs(process.pid) / 1000;
 
 if (existsSync("/proc/self/stat")) {
   const before = cpuSeconds();

@@ -5,12 +5,12 @@ import { vi } from "vitest";
 import { Mutex, neverAborted } from "../../../src/base/index.ts";
 import { ServerProbe } from "../../../src/db/hosts/server-probe.ts";
 import { PushBatcher } from "../../../src/repository/clustered/push-batcher.ts";
-import { RunningNode } from "../../../src/server/running-node.ts";
 import { FilesystemStore } from "../../../src/storage/drivers/filesystem.ts";
 import { TaskTracker } from "../../../src/tasks/index.ts";
 import { deferred } from "../base/deferred.ts";
 import { MemoryObjectStore } from "../storage/memory-object-store.ts";
 import type { ServerNode } from "./server-fixture.ts";
+import { nodeOf } from "./step-node.ts";
 
 type Counts = Record<string, number>;
 
@@ -120,8 +120,7 @@ export async function pushTogether(pushes: readonly (() => Promise<void>)[]): Pr
 
 /** Makes virtual time wait for the database's health checks. Otherwise they time out by chance, and the catalog is compared again. */
 function trackDatabaseChecks({ server }: ServerNode): void {
-  if (!(server instanceof RunningNode)) throw new Error("only a node with one process can be measured");
-  const checks = new TaskTracker("database_checks", server);
+  const checks = new TaskTracker("database_checks", nodeOf(server));
   const { ask } = ServerProbe.prototype;
   vi.spyOn(ServerProbe.prototype, "ask").mockImplementation(function (this: ServerProbe, ...args) {
     return checks.track(ask.apply(this, args));

@@ -5,10 +5,10 @@ const cpu = (...values: number[]) => values.map((cpuMs) => ({ cpuMs }));
 const result = (ours: Sample[], samples: Sample[]) => ({ title: "push", ours, releases: [{ name: "old", samples }] });
 const noneWorse = ["No row is worse beyond the noise between rounds."];
 
-test("the ratio is the geometric mean of the rounds' ratios, and the noise is three standard errors", () => {
+test("the ratio is the geometric mean of the rounds' ratios, and the noise is its 99% confidence interval", () => {
   const comparison = compare([10, 40, 120], [10, 20, 30]);
   expect(comparison?.ratio).toBeCloseTo(2);
-  expect(comparison?.noise).toBeCloseTo(2 ** Math.sqrt(3));
+  expect(comparison?.noise).toBeCloseTo(2 ** (9.92 / Math.sqrt(3)));
 });
 
 test("a change in the machine's speed between rounds is no noise", () => {
@@ -32,7 +32,7 @@ test.each([
 
 test.each([
   ["a steady rise", cpu(18, 18, 18), ["Worse than old: push: CPU 1.80 ±0%"]],
-  ["a rise above the noise", cpu(17, 18, 19), ["Worse than old: push: CPU 1.80 ±10%"]],
+  ["a rise above the noise", cpu(17, 18, 19), ["Worse than old: push: CPU 1.80 ±38%"]],
   ["a rise within the noise", cpu(9, 11, 30), noneWorse],
   ["a steady rise of under 5%", cpu(10.4, 10.4, 10.4), noneWorse],
   ["a fall", cpu(5, 5, 5), noneWorse],
