@@ -50,7 +50,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L4: a writer does not wait after a revocation",
     theme: "leases",
-    seed: 5,
+    seed: 9,
     shows: staleRead,
     edits: [edit("leases/revocations.ts", "await this.#tasks.pause(clock.sleep(withDriftMargin(termMs), closing));", "")],
   },
