@@ -14,7 +14,7 @@ note() {
 # Replaces the calling subshell with the command, in a new session that ends with the parent shell or at the deadline.
 # Linux may share the CPU between sessions first (autogroups), so the session gets the niceness too.
 exec_in_session() {
-  exec setsid setpriv --pdeathsig TERM timeout --verbose --kill-after 10 "${minutes:-30}m" nice -n "${niceness:-0}" \
+  exec setsid setpriv --pdeathsig TERM timeout --verbose --kill-after 10 "${minutes:-60}m" nice -n "${niceness:-0}" \
     sh -c '[ "$0" = 0 ] || { echo "$0" >/proc/self/autogroup; } 2>/dev/null; exec "$@"' "${niceness:-0}" "$@"
 }
 
