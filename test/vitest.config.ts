@@ -22,7 +22,7 @@ const soakOnly = ["soak", "bench"];
 const houseRules = "test/unit/tidy.test.ts";
 
 const networkFiles: Readonly<Record<string, readonly string[]>> = {
-  unit: ["{client,grpc/server,http/server,network}/**/*", "db/hosts/driver-socket", "server/listeners/*", "storage/s3-requests"],
+  unit: ["{client,grpc/server,http/server,network}/**/*", "db/hosts/driver-socket", "server/listeners/*", "objectstore/s3-requests"],
   compliance: ["gossip-transport", "object-store"],
   integration: [
     "grpc/!(services-*)",

@@ -1,6 +1,6 @@
 import { mkdtemp, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { listPages, type ObjectStore } from "../storage/index.ts";
+import { listPages, type ObjectStore } from "../objectstore/index.ts";
 import { checkKey, type Sink, type SinkEntry, type SinkFile } from "./sink.ts";
 
 export interface BucketSinkOptions {

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { CodedError } from "../base/index.ts";
-import { type OpenObjectStoreDeps, openForeignBucket } from "../storage/index.ts";
+import { type OpenObjectStoreDeps, openForeignBucket } from "../objectstore/index.ts";
 import { BucketSink } from "./bucket-sink.ts";
 import { DirectorySink } from "./directory-sink.ts";
 import type { Sink } from "./sink.ts";

@@ -1,5 +1,6 @@
 export type { AddedLater } from "./added-later.ts";
 export { defaultGrpcPort, grpcSchemes, parseAddressParts, parseGrpcAddress, socketPathOf } from "./address.ts";
+export { allOrAbort } from "./all-or-abort.ts";
 export { readFileIfExists, writeFileAtomic } from "./atomic-file.ts";
 export { Backoff, backoffMs, withJitter } from "./backoff.ts";
 export { BatchQueue } from "./batch-queue.ts";
@@ -15,6 +16,7 @@ export {
   startDeadline,
   systemClock,
 } from "./clock.ts";
+export { Coalescer } from "./coalescer.ts";
 export { commaList } from "./comma-list.ts";
 export { configFileVariable } from "./config-file-variable.ts";
 export { crc32 } from "./crc32.ts";

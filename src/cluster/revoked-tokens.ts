@@ -1,8 +1,9 @@
 import { CodedError, startDeadline } from "../base/index.ts";
+import { type ListedObject, listAll, type ObjectStore } from "../objectstore/index.ts";
 import type { TokenRevocations } from "../policy/auth/index.ts";
 import type { RepositoryCheck } from "../repository/index.ts";
 import { type MemberView, nodesWithoutProtection } from "../routing/index.ts";
-import { type ListedObject, listAll, type ObjectStore, protectionFormat, revokedTokensPrefix } from "../storage/index.ts";
+import { protectionFormat, revokedTokensPrefix } from "../storage/index.ts";
 import { PeriodicTask, type TaskDeps } from "../tasks/index.ts";
 
 export interface RevokedTokensOptions {

@@ -1,5 +1,5 @@
 import { CodedError } from "../base/index.ts";
-import type { SignedRequest } from "../storage/index.ts";
+import type { SignedRequest } from "../objectstore/index.ts";
 import type { LfsObjectLocation, LfsStore } from "./lfs-store.ts";
 import type { Action, BatchObject, Pointer } from "./messages.ts";
 

@@ -1,7 +1,7 @@
 import { unlink } from "node:fs/promises";
 import { type Clock, CodedError, checkRepositoryId, type KnownRepository, type Random, randomHex } from "../base/index.ts";
+import type { ByteRange, ObjectStream } from "../objectstore/index.ts";
 import type { Logger } from "../observability/index.ts";
-import type { ByteRange, ObjectStream } from "../storage/index.ts";
 import { digestOfBytes } from "../storage/index.ts";
 import type { MonitorDeps } from "../tasks/index.ts";
 import { BackgroundJobs } from "./background-jobs.ts";

@@ -1,5 +1,6 @@
 import type { RepositoryName } from "../base/index.ts";
-import type { DirectAccess, ObjectStore, RecordChain, SignedRequest } from "../storage/index.ts";
+import type { DirectAccess, ObjectStore, SignedRequest } from "../objectstore/index.ts";
+import type { RecordChain } from "../storage/index.ts";
 import type { Pointer } from "./messages.ts";
 
 /** An LFS object whose content is in a store. */

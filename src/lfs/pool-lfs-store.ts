@@ -1,4 +1,5 @@
 import { type Clock, CodedError, type Random } from "../base/index.ts";
+import type { ObjectStore } from "../objectstore/index.ts";
 import {
   type Generation,
   LfsObjects,
@@ -6,7 +7,6 @@ import {
   lfsObjectKey,
   lfsUploadsPrefix,
   newestForClient,
-  type ObjectStore,
   RecordChain,
   type RepositoryStorage,
 } from "../storage/index.ts";

@@ -2,7 +2,8 @@ import { createHash } from "node:crypto";
 import { stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type Clock, makeDir, type Random, type RepositoryName } from "../base/index.ts";
-import { FilesystemStore, findObject, openFilesystemStore, RecordChain } from "../storage/index.ts";
+import { FilesystemStore, findObject, openFilesystemStore } from "../objectstore/index.ts";
+import { RecordChain } from "../storage/index.ts";
 import type { OpenLfsStore } from "./lfs-store.ts";
 
 export interface StandaloneLfsStoresDeps {

@@ -4,9 +4,9 @@ import type { JoinAddress } from "../config/index.ts";
 import type { Git } from "../git/index.ts";
 import type { TransportFactory } from "../gossip/index.ts";
 import type { NodeTls } from "../network/index.ts";
+import type { openObjectStore } from "../objectstore/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../observability/index.ts";
 import type { FileAuditLog } from "../policy/audit/index.ts";
-import type { openObjectStore } from "../storage/index.ts";
 import type { TaskMonitor } from "../tasks/index.ts";
 import type { CloseStack } from "./close-stack.ts";
 

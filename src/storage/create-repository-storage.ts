@@ -8,6 +8,8 @@ import {
   Semaphore,
   sharedAbortController,
 } from "../base/index.ts";
+import type { ObjectStore, StoreHealth } from "../objectstore/index.ts";
+import { listPages, type ProbeOptions, probeStore, readStoreTime } from "../objectstore/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
 import type { ProtectionChange } from "../refs/index.ts";
 import type { MonitorDeps } from "../tasks/index.ts";
@@ -21,7 +23,6 @@ import type { CollectOptions } from "./collect/collect-pool.ts";
 import type { CollectResult, SweepResult } from "./collect/collect-result.ts";
 import { recentArtifacts } from "./collect/recent-artifacts.ts";
 import { StoreCollector } from "./collect/store-collector.ts";
-import { readStoreTime } from "./collect/store-time.ts";
 import type { ChangeDeps } from "./commit/change-repository.ts";
 import { changeSymbolicRef } from "./commit/change-symbolic-ref.ts";
 import { Publisher, type PublisherOptions } from "./commit/publisher.ts";
@@ -40,8 +41,6 @@ import {
   removeRepository,
 } from "./lifecycle/lifecycle.ts";
 import { type RestoreRequest, restoreRepository } from "./lifecycle/restore.ts";
-import type { ObjectStore } from "./object-store.ts";
-import { type ProbeOptions, probeStore } from "./probe.ts";
 import { createStorePurge } from "./purge/create-store-purge.ts";
 import type { StorePurge } from "./purge/store-purge.ts";
 import { addChecksums } from "./records/add-checksums.ts";
@@ -62,9 +61,7 @@ import type {
   PublishResult,
   RepositoryStorage,
   StorageHousekeeping,
-  StoreHealth,
 } from "./repository-storage.ts";
-import { listPages } from "./scan/list-all.ts";
 import { listPaths } from "./scan/list-paths.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 

@@ -7,8 +7,6 @@ export { ChangeTracker } from "./changes/change-tracker.ts";
 export { changedRepositories } from "./changes/changed-repositories.ts";
 export { SweepMarks } from "./changes/sweep-marks.ts";
 export { trackedStore } from "./changes/tracked-store.ts";
-export { describeClockSkew } from "./clock-skew.ts";
-export { readStoreTime } from "./collect/store-time.ts";
 export type { PackReplacement } from "./commit/replace-packs.ts";
 export { type CopyStoreOptions, copyStore } from "./copy/copy-store.ts";
 export { claimStore, readStoreIdentity, type StoreIdentity } from "./copy/store-identity.ts";
@@ -18,7 +16,6 @@ export {
   type RepositoryStorageDeps,
   type RepositoryStorageOptions,
 } from "./create-repository-storage.ts";
-export { FilesystemStore, openFilesystemStore } from "./drivers/filesystem.ts";
 export type { LeasedGeneration } from "./leases/leased-reads.ts";
 export { newestForClient } from "./leases/newest-for-client.ts";
 export { type LeasePeers, ReadLeases, type Recall } from "./leases/read-leases.ts";
@@ -26,21 +23,6 @@ export { digestOfObject } from "./lfs/digest-of-object.ts";
 export type { PoolIncarnation } from "./lfs/lfs-keys.ts";
 export { lfsLocksPrefix, lfsObjectKey, lfsUploadsPrefix } from "./lfs/lfs-keys.ts";
 export { LfsObjects } from "./lfs/lfs-objects.ts";
-export { defaultManagedStoreOptions, type ManagedStoreOptions } from "./managed/managed-store.ts";
-export type {
-  ByteRange,
-  CreateResult,
-  DirectAccess,
-  ListedObject,
-  ListPage,
-  ListRequest,
-  ObjectStore,
-  ObjectStream,
-  PutBody,
-  SignedRequest,
-} from "./object-store.ts";
-export { type OpenObjectStoreDeps, openForeignBucket, openObjectStore, redactStoreUrl } from "./open-object-store.ts";
-export { probeStore } from "./probe.ts";
 export type { HeldArtifact, UsedPool } from "./purge/store-purge.ts";
 export { attachmentKey } from "./records/attachment-key.ts";
 export { type Artifact, contentDigest, type Generation, type Lease, type Pack } from "./records/generation.ts";
@@ -62,8 +44,5 @@ export type {
   PublishResult,
   RepositoryStorage,
   StorageHousekeeping,
-  StoreHealth,
 } from "./repository-storage.ts";
-export { findObject } from "./scan/find-object.ts";
-export { listAll, listPages } from "./scan/list-all.ts";
 export { RepositoryScan, type ScannedRepository } from "./scan/repository-scan.ts";

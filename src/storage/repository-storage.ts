@@ -1,4 +1,5 @@
-import type { ByteString, Code } from "../base/index.ts";
+import type { ByteString } from "../base/index.ts";
+import type { StoreHealth } from "../objectstore/index.ts";
 import type {
   LocalPack,
   ObjectFormat,
@@ -64,16 +65,6 @@ export interface PublishResult {
   readonly results: readonly RefResult[];
   /** The request's packs as stored. */
   readonly packs: readonly Pack[];
-}
-
-/** What the probe of the store found, see `probeStore`. */
-export interface StoreHealth {
-  readonly state: "unproven" | "proven" | "read_only" | "broken";
-  /** Empty when proven. */
-  readonly message: string;
-  readonly code?: Code;
-  /** Why the last request since the probe failed; "" if it succeeded. For diagnostics only. */
-  readonly lastError?: string;
 }
 
 /** What a new repository starts with. */

@@ -5,7 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { neverAborted } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
-import { fileOfKey } from "../../src/storage/drivers/filesystem-layout.ts";
+import { fileOfKey } from "../../src/objectstore/filesystem/layout.ts";
 import { reserveListeners } from "../support/network/reserved-port.ts";
 import { type GitalyProcess, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
 import { MemoryObjectStore } from "../support/storage/memory-object-store.ts";

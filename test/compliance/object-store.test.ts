@@ -1,6 +1,6 @@
 import { systemClock, systemRandom } from "../../src/base/index.ts";
+import { openObjectStore } from "../../src/objectstore/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
-import { openObjectStore } from "../../src/storage/index.ts";
 import { tempDir } from "../support/base/temp-dir.ts";
 import { MemoryObjectStore } from "../support/storage/memory-object-store.ts";
 import { startS3Front } from "../support/storage/s3-front.ts";

@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { neverAborted, systemClock } from "../../src/base/index.ts";
-import { type ListRequest, listPages, type ObjectStore } from "../../src/storage/index.ts";
+import { type ListRequest, listPages, type ObjectStore } from "../../src/objectstore/index.ts";
 import { tempDir } from "../support/base/temp-dir.ts";
 
 /**

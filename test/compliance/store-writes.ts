@@ -3,8 +3,8 @@ import { truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
+import { findObject, openObjectStore, probeStore } from "../../src/objectstore/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
-import { findObject, openObjectStore, probeStore } from "../../src/storage/index.ts";
 import { tempDir } from "../support/base/temp-dir.ts";
 
 const deps = { clock: systemClock, random: systemRandom, metrics: noMetrics };

@@ -7,9 +7,10 @@ import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts
 import { GitalyClient } from "../../src/client/index.ts";
 import { SnapshotFile } from "../../src/db/discovery/snapshot-file.ts";
 import { PositionTokens } from "../../src/db/sticking/position-tokens.ts";
+import { openFilesystemStore } from "../../src/objectstore/index.ts";
 import { listChangeMarks } from "../../src/storage/changes/change-marks.ts";
 import { changedRepositories } from "../../src/storage/changes/changed-repositories.ts";
-import { type Generation, openFilesystemStore } from "../../src/storage/index.ts";
+import type { Generation } from "../../src/storage/index.ts";
 import { encodeRepositoryPath } from "../../src/storage/records/keys.ts";
 import { layerOf } from "../../src/storage/records/labels.ts";
 import { leaseStatus } from "../support/cluster/leased-repository.ts";

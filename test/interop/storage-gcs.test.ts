@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
+import { openObjectStore } from "../../src/objectstore/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
-import { openObjectStore } from "../../src/storage/index.ts";
 import { objectStoreCompliance } from "../compliance/object-store.ts";
 import { runStoreScenario } from "../compliance/store-scenario.ts";
 import { failureOf } from "../support/base/failure-of.ts";

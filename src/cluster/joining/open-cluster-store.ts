@@ -1,6 +1,6 @@
 import { Backoff, type Clock, CodedError, type Random } from "../../base/index.ts";
+import type { ObjectStore, openObjectStore } from "../../objectstore/index.ts";
 import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
-import type { ObjectStore, openObjectStore } from "../../storage/index.ts";
 import type { MonitorDeps } from "../../tasks/index.ts";
 
 export interface OpenClusterStoreDeps extends MonitorDeps {

@@ -1,6 +1,6 @@
 // A copy that another tool made has the cluster id of its source. Only a new object shows whether two nodes share one store.
 import { type Clock, CodedError, randomHex, startDeadline } from "../../base/index.ts";
-import type { ObjectStore } from "../../storage/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import type { PeerResponse, QueryPeersDeps } from "./query-peers.ts";
 
 const prefix = "probe/join/";

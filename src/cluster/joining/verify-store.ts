@@ -1,13 +1,7 @@
 import { Backoff, type Clock, CodedError, type Random } from "../../base/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import {
-  claimStore,
-  type ObjectStore,
-  type ProbedRepositoryStorage,
-  readClusterId,
-  readStoreIdentity,
-  type StoreIdentity,
-} from "../../storage/index.ts";
+import { claimStore, type ProbedRepositoryStorage, readClusterId, readStoreIdentity, type StoreIdentity } from "../../storage/index.ts";
 
 interface VerifyStoreDeps {
   readonly store: ObjectStore;

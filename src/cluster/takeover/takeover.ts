@@ -4,10 +4,11 @@ import type { Catalog, CatalogDatabase, RecentRepository } from "../../catalog/i
 import type { Config } from "../../config/index.ts";
 import { UseLog, Warmer, WarmUp } from "../../maintenance/index.ts";
 import type { NodeTls } from "../../network/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
 import { findRecentlyUsed, type RepositoryCheck } from "../../repository/index.ts";
 import { type MemberInfo, ownersOf, ringWith } from "../../routing/index.ts";
-import { type ObjectStore, RepositoryScan } from "../../storage/index.ts";
+import { RepositoryScan } from "../../storage/index.ts";
 import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import type { MemberViews } from "../membership/member-view.ts";
 import type { Membership } from "../membership/membership.ts";

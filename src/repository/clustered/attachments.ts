@@ -1,13 +1,7 @@
 import { text } from "node:stream/consumers";
 import { CodedError, type RepositoryName } from "../../base/index.ts";
-import {
-  attachmentKey,
-  digestOfBytes,
-  type Generation,
-  type ObjectStore,
-  type PoolIncarnation,
-  type RepositoryStorage,
-} from "../../storage/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
+import { attachmentKey, digestOfBytes, type Generation, type PoolIncarnation, type RepositoryStorage } from "../../storage/index.ts";
 
 export interface AttachmentsDeps {
   readonly store: Pick<ObjectStore, "get" | "open" | "put" | "delete">;

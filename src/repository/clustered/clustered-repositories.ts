@@ -13,12 +13,12 @@ import type { RepositoryCache } from "../../cache/index.ts";
 import type { Catalog, CatalogCaller, CatalogQuery, CatalogToken } from "../../catalog/index.ts";
 import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Logger, Tracer } from "../../observability/index.ts";
 import { checkRefsDigest, type ProtectionChange, type PushRestrictions } from "../../refs/index.ts";
 import {
   type Generation,
   newestForClient,
-  type ObjectStore,
   type PublicObjects,
   type RepositoryStorage,
   type StorageHousekeeping,

@@ -1,9 +1,10 @@
 import { LRUCache } from "lru-cache";
 import { type Clock, CodedError } from "../../base/index.ts";
 import { maxNoticeBytes, type Outbox, type OutboxEntry, parseOutboxEntry, type ReadOutboxEntry } from "../../hooks/index.ts";
+import { listPages, type ObjectStore } from "../../objectstore/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { zeroOid } from "../../refs/index.ts";
-import { digestOfBytes, listPages, type ObjectStore, outboxPrefix, type RepositoryStorage } from "../../storage/index.ts";
+import { digestOfBytes, outboxPrefix, type RepositoryStorage } from "../../storage/index.ts";
 
 export interface StoredOutboxDeps {
   readonly store: Pick<ObjectStore, "put" | "get" | "list" | "delete">;

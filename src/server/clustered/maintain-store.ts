@@ -1,4 +1,5 @@
-import { type ObjectStore, type ProbedRepositoryStorage, readClusterId } from "../../storage/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
+import { type ProbedRepositoryStorage, readClusterId } from "../../storage/index.ts";
 import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 
 export interface MaintainStoreDeps extends TaskDeps {

@@ -21,13 +21,13 @@ import {
   verifyStore,
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import { noMetrics } from "../../observability/index.ts";
 import { recordsLostToStore } from "../../repository/index.ts";
 import {
   ChangeTracker,
   createRepositoryStorage,
   type Generation,
-  type ObjectStore,
   type ProbedRepositoryStorage,
   ReadLeases,
   type StoreIdentity,

@@ -1,8 +1,9 @@
 import { type ChangeSource, Reconciler, type RequiredReconcilerOptions } from "../../catalog/index.ts";
 import type { MemberViews } from "../../cluster/index.ts";
 import type { LoadBalancer } from "../../db/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import { createRepositorySource } from "../../repository/index.ts";
-import { changedRepositories, type ObjectStore, RepositoryScan } from "../../storage/index.ts";
+import { changedRepositories, RepositoryScan } from "../../storage/index.ts";
 import type { NodeParts } from "../node-parts.ts";
 
 /**

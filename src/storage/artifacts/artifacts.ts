@@ -1,10 +1,9 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
-import { CodedError, nextSlice } from "../../base/index.ts";
+import { allOrAbort, CodedError, nextSlice } from "../../base/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import { type LocalPack, maxRefTableBytes } from "../../refs/index.ts";
-import { allOrAbort } from "../all-or-abort.ts";
-import type { ObjectStore } from "../object-store.ts";
 import type { Artifact, Pack } from "../records/generation.ts";
 import { type ArtifactExt, artifactKey, artifactName } from "../records/keys.ts";
 import { withLabel } from "../records/labels.ts";

@@ -1,5 +1,5 @@
 import { Backoff, type Clock, CodedError, linkSignals, type Random, sharedAbortController } from "../../base/index.ts";
-import type { ObjectStore, ObjectStream } from "../object-store.ts";
+import type { ObjectStore, ObjectStream } from "../../objectstore/index.ts";
 import { damageError } from "../records/damage-error.ts";
 import type { Artifact } from "../records/generation.ts";
 import { artifactKey } from "../records/keys.ts";

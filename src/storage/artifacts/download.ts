@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
-import { Backoff, CodedError, linkSignals, type Semaphore, sharedAbortController } from "../../base/index.ts";
-import { allOrAbort } from "../all-or-abort.ts";
+import { allOrAbort, Backoff, CodedError, linkSignals, type Semaphore, sharedAbortController } from "../../base/index.ts";
 import { parseArtifactName } from "../records/keys.ts";
 import {
   type DownloadSource,

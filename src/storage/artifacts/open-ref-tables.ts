@@ -1,6 +1,5 @@
-import { CodedError, SingleFlight } from "../../base/index.ts";
+import { allOrAbort, CodedError, SingleFlight } from "../../base/index.ts";
 import { BlockRefTable, type ObjectFormat, parseRefTable, type SortedRefs } from "../../refs/index.ts";
-import { allOrAbort } from "../all-or-abort.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
 import { parseArtifactName } from "../records/keys.ts";
 import { type ArtifactDeps, readArtifact } from "./artifacts.ts";

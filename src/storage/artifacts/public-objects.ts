@@ -1,6 +1,6 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 import { type Clock, CodedError, type Random } from "../../base/index.ts";
-import type { ByteRange, ObjectStore, ObjectStream } from "../object-store.ts";
+import type { ByteRange, ObjectStore, ObjectStream } from "../../objectstore/index.ts";
 import type { Artifact } from "../records/generation.ts";
 import { artifactKey } from "../records/keys.ts";
 import { readOrCreateUrlSecret } from "../records/recorded-id.ts";

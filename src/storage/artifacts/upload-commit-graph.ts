@@ -1,4 +1,4 @@
-import type { ObjectStore } from "../object-store.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Artifact, Pack } from "../records/generation.ts";
 import { withLabel } from "../records/labels.ts";
 import { objectsFromBase } from "../records/pack-roles.ts";

@@ -1,8 +1,8 @@
 import { type Random, randomHex } from "../../base/index.ts";
-import type { ObjectStore } from "../object-store.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
+import { listPages } from "../../objectstore/index.ts";
 import { leaseFormat } from "../records/generation-codec.ts";
 import { changeMarksPrefix } from "../records/keys.ts";
-import { listPages } from "../scan/list-all.ts";
 
 /** Nodes that announce this record format leave change marks. */
 export const changeMarkFormat = leaseFormat;

@@ -1,7 +1,7 @@
 import { backoffMs, type Clock, CodedError, type Random, sharedAbortController, withJitter } from "../../base/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
-import type { ObjectStore } from "../object-store.ts";
 import type { Generation } from "../records/generation.ts";
 import { encodeRepositoryPath } from "../records/keys.ts";
 import { type ChangeScope, markCoversMs, writeChangeMark } from "./change-marks.ts";

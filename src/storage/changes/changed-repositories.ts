@@ -1,5 +1,5 @@
+import { readStoreTime } from "../../objectstore/index.ts";
 import type { ArtifactDeps } from "../artifacts/artifacts.ts";
-import { readStoreTime } from "../collect/store-time.ts";
 import { decodeRepositoryPath } from "../records/keys.ts";
 import type { ScannedRepository } from "../scan/repository-scan.ts";
 import { listChangeMarks, markCoversMs, markLifeMs } from "./change-marks.ts";

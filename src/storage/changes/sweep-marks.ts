@@ -1,8 +1,7 @@
+import { listAll, readStoreTime } from "../../objectstore/index.ts";
 import type { ArtifactDeps } from "../artifacts/artifacts.ts";
 import { inBatches } from "../collect/in-batches.ts";
-import { readStoreTime } from "../collect/store-time.ts";
 import { passMarksPrefix } from "../records/keys.ts";
-import { listAll } from "../scan/list-all.ts";
 import { type ChangeMark, listChangeMarks, markLifeMs, writeChangeMark } from "./change-marks.ts";
 
 /** A part of the full pass: the pools whose ids start with the same two digits. */

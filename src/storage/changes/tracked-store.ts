@@ -1,4 +1,4 @@
-import type { DirectAccess, ObjectStore } from "../object-store.ts";
+import type { DirectAccess, ObjectStore } from "../../objectstore/index.ts";
 import { parseMarkerName } from "../records/keys.ts";
 import type { ChangeTracker } from "./change-tracker.ts";
 

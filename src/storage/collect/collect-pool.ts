@@ -1,8 +1,8 @@
+import type { ListedObject } from "../../objectstore/index.ts";
 import { changeRepository } from "../commit/change-repository.ts";
 import { gcEpochSlack } from "../commit/commit-blocker.ts";
 import { parseLfsKey } from "../lfs/lfs-keys.ts";
 import { unneededLfsObjects } from "../lfs/unneeded-lfs-objects.ts";
-import type { ListedObject } from "../object-store.ts";
 import type { Generation } from "../records/generation.ts";
 import { checksumFormat } from "../records/generation-codec.ts";
 import { parseArtifactName } from "../records/keys.ts";

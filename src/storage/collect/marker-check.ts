@@ -1,5 +1,5 @@
+import { Coalescer } from "../../base/index.ts";
 import type { ArtifactDeps } from "../artifacts/artifacts.ts";
-import { Coalescer } from "../coalescer.ts";
 import { isUnreadable } from "../records/damage-error.ts";
 import { markersCheckedKey, poolsPrefix } from "../records/keys.ts";
 import { missingMarkers, writeMarkers } from "../records/markers.ts";

@@ -1,9 +1,9 @@
+import type { ListedObject, ObjectStore } from "../../objectstore/index.ts";
+import { listAll } from "../../objectstore/index.ts";
 import { inheritanceKey, lfsPrefix, parseLfsKey } from "../lfs/lfs-keys.ts";
-import type { ListedObject, ObjectStore } from "../object-store.ts";
 import { attachmentKey } from "../records/attachment-key.ts";
 import { artifactsPrefix, parseArtifactName } from "../records/keys.ts";
 import { withoutLabel } from "../records/labels.ts";
-import { listAll } from "../scan/list-all.ts";
 
 /** The files that a pool held when a collection began. */
 export interface PoolFiles {

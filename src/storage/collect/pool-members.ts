@@ -1,4 +1,5 @@
 import { CodedError, randomHex } from "../../base/index.ts";
+import { findObject, listAll } from "../../objectstore/index.ts";
 import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
 import { lastOfIncarnation } from "../lifecycle/incarnation-span.ts";
 import { isExpired, removeRepository } from "../lifecycle/lifecycle.ts";
@@ -22,8 +23,6 @@ import { findMarker } from "../records/markers.ts";
 import { fillSlot } from "../records/slot.ts";
 import { successor } from "../records/successor.ts";
 import type { CollectRequest } from "../repository-storage.ts";
-import { findObject } from "../scan/find-object.ts";
-import { listAll } from "../scan/list-all.ts";
 import { checkNotLost, type LostRecordsDeps } from "./check-not-lost.ts";
 import type { PoolFiles } from "./pool-files.ts";
 import { readRetained, restoreMarginMs } from "./retained-names.ts";

@@ -1,9 +1,8 @@
+import { findObject, readStoreTime } from "../../objectstore/index.ts";
 import type { ArtifactDeps } from "../artifacts/artifacts.ts";
 import type { Artifact } from "../records/generation.ts";
 import { artifactKey } from "../records/keys.ts";
-import { findObject } from "../scan/find-object.ts";
 import { inBatches } from "./in-batches.ts";
-import { readStoreTime } from "./store-time.ts";
 
 /** The artifacts that are younger than `ageMs`, by the store's clock. */
 export async function recentArtifacts(

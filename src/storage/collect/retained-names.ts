@@ -1,12 +1,12 @@
 import { CodedError } from "../../base/index.ts";
-import type { ObjectStore } from "../object-store.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
+import { findObject } from "../../objectstore/index.ts";
 import { ifDamaged } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import { artifactsOf } from "../records/generation-artifacts.ts";
 import type { GenerationReader } from "../records/generation-reader.ts";
 import { encodeRepositoryPath, slotKey } from "../records/keys.ts";
 import { needsUpgrade } from "../records/successor.ts";
-import { findObject } from "../scan/find-object.ts";
 
 export interface RetainedDeps {
   readonly store: ObjectStore;

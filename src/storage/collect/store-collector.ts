@@ -1,9 +1,9 @@
+import { readStoreTime } from "../../objectstore/index.ts";
 import type { CollectRequest } from "../repository-storage.ts";
 import { type CollectOptions, PoolCollector } from "./collect-pool.ts";
 import type { CollectResult, SweepResult } from "./collect-result.ts";
 import { MarkerCheck } from "./marker-check.ts";
 import type { CollectDeps } from "./pool-members.ts";
-import { readStoreTime } from "./store-time.ts";
 
 /** Collects the pools of a store, once its markers have been checked. Errors: those of `PoolCollector`. */
 export class StoreCollector {

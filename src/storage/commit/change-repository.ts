@@ -1,6 +1,6 @@
 import { type Clock, CodedError, type Random, randomHex } from "../../base/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import type { ReadLeases } from "../leases/read-leases.ts";
-import type { ObjectStore } from "../object-store.ts";
 import type { Generation } from "../records/generation.ts";
 import type { GenerationReader } from "../records/generation-reader.ts";
 import { idByteCount } from "../records/keys.ts";

@@ -1,10 +1,10 @@
 import { type Clock, CodedError, type Random, randomHex, runInSlices, startDeadline } from "../../base/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { checkSameTargets, initialHead, type RefStack, type RefUpdate } from "../../refs/index.ts";
 import type { HeldRefs, RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
 import type { TableMerge } from "../artifacts/table-merge.ts";
-import type { ObjectStore } from "../object-store.ts";
 import { damageError } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import type { GenerationReader } from "../records/generation-reader.ts";

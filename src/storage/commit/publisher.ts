@@ -1,5 +1,4 @@
-import { abortable, BatchQueue, CodedError, linkSignals, randomHex, sharedAbortController } from "../../base/index.ts";
-import { allOrAbort } from "../all-or-abort.ts";
+import { abortable, allOrAbort, BatchQueue, CodedError, linkSignals, randomHex, sharedAbortController } from "../../base/index.ts";
 import { uploadPack } from "../artifacts/artifacts.ts";
 import type { Pack } from "../records/generation.ts";
 import { idByteCount } from "../records/keys.ts";

@@ -1,6 +1,5 @@
-import { CodedError, randomHex } from "../../base/index.ts";
+import { allOrAbort, CodedError, randomHex } from "../../base/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
-import { allOrAbort } from "../all-or-abort.ts";
 import { uploadPack } from "../artifacts/artifacts.ts";
 import { uploadCommitGraph } from "../artifacts/upload-commit-graph.ts";
 import type { Artifact, Generation, Pack } from "../records/generation.ts";

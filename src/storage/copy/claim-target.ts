@@ -1,8 +1,7 @@
 import { CodedError, randomHex } from "../../base/index.ts";
-import { isStoreKey, type ObjectStore } from "../object-store.ts";
-import { clusterIdKey, idByteCount, leasesPrefix, passMarksPrefix, repositoriesPrefix } from "../records/keys.ts";
+import { clusterIdKey, isStoreKey, listPages, type ObjectStore } from "../../objectstore/index.ts";
+import { idByteCount, leasesPrefix, passMarksPrefix, repositoriesPrefix } from "../records/keys.ts";
 import { readClusterId, reserveForCopy, unopenedCopy } from "../records/recorded-id.ts";
-import { listPages } from "../scan/list-all.ts";
 import { checkNotDiverged } from "./check-divergence.ts";
 import { type RecordedCopyState, readCopyState, writeCopyState } from "./copy-state.ts";
 import { hasPrefix } from "./listing.ts";

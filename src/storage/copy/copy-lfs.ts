@@ -1,6 +1,6 @@
 import { sameBytes } from "../../base/index.ts";
+import type { ListedObject } from "../../objectstore/index.ts";
 import { forksOfAcceptedKey, forksPrefix, lfsLocksPrefix, type PoolIncarnation, parseLfsKey } from "../lfs/lfs-keys.ts";
-import type { ListedObject } from "../object-store.ts";
 import { isEmptiedChainRecord, maxChainRecordBytes, nextChainKey } from "../records/record-chain.ts";
 import { forEachParallel, type Listings, listBoth } from "./listing.ts";
 import type { Pass } from "./pass.ts";

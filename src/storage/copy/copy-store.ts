@@ -2,10 +2,9 @@ import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { CodedError } from "../../base/index.ts";
-import { openFilesystemStore } from "../drivers/filesystem.ts";
-import type { ObjectStore } from "../object-store.ts";
-import { type OpenObjectStoreDeps, openObjectStore, redactStoreUrl } from "../open-object-store.ts";
-import { clusterIdKey, repositoriesPrefix } from "../records/keys.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
+import { clusterIdKey, type OpenObjectStoreDeps, openFilesystemStore, openObjectStore, redactStoreUrl } from "../../objectstore/index.ts";
+import { repositoriesPrefix } from "../records/keys.ts";
 import { copyBetweenStores } from "./copy-between-stores.ts";
 import type { CopyCounts, CopyObserver } from "./pass.ts";
 

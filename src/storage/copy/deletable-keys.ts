@@ -1,9 +1,8 @@
+import { findObject, listAll } from "../../objectstore/index.ts";
 import { attachmentsPrefix, forksOfAcceptedKey, parseLfsKey } from "../lfs/lfs-keys.ts";
 import type { Generation } from "../records/generation.ts";
 import { artifactsOf } from "../records/generation-artifacts.ts";
 import { artifactKey, endMarksPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeMarksPrefix } from "../records/keys.ts";
-import { findObject } from "../scan/find-object.ts";
-import { listAll } from "../scan/list-all.ts";
 import { listNewestSlot, readSlot } from "./copied-slot.ts";
 import { contentKeyOf } from "./copy-lfs.ts";
 import { forEachParallel, type Listing, type Listings } from "./listing.ts";

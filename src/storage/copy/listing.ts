@@ -1,6 +1,5 @@
-import { allOrAbort } from "../all-or-abort.ts";
-import { isStoreKey, type ListedObject, type ObjectStore } from "../object-store.ts";
-import { listPages } from "../scan/list-all.ts";
+import { allOrAbort } from "../../base/index.ts";
+import { isStoreKey, type ListedObject, listPages, type ObjectStore } from "../../objectstore/index.ts";
 
 /** Objects by key. */
 export type Listing = ReadonlyMap<string, ListedObject>;

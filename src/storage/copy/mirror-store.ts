@@ -1,4 +1,5 @@
-import { clusterIdKey, copyStatePrefix, poolsPrefix, repositoriesPrefix } from "../records/keys.ts";
+import { clusterIdKey } from "../../objectstore/index.ts";
+import { copyStatePrefix, poolsPrefix, repositoriesPrefix } from "../records/keys.ts";
 import { transientPrefixes } from "./claim-target.ts";
 import { foldersOf, forEachFolder, type Listings, listBoth } from "./listing.ts";
 import type { Pass } from "./pass.ts";

@@ -1,9 +1,17 @@
 // A directory store fans slots out over two directory levels, and a bucket does not. Tools that copy files keep the source's layout.
 import { CodedError } from "../../base/index.ts";
-import { fannedOutKey, fanOutMark, isSlotLike, withoutFanOut } from "../drivers/filesystem-layout.ts";
-import { isStoreKey, type ListPage, type ListRequest, type ObjectStore } from "../object-store.ts";
+import {
+  fannedOutKey,
+  fanOutMark,
+  isSlotLike,
+  isStoreKey,
+  type ListPage,
+  type ListRequest,
+  listPages,
+  type ObjectStore,
+  withoutFanOut,
+} from "../../objectstore/index.ts";
 import { repositoriesPrefix } from "../records/keys.ts";
-import { listPages } from "../scan/list-all.ts";
 
 /** Other programs may have left files that sort before the first record. */
 const sampledKeys = 8;

@@ -1,6 +1,6 @@
 import { LRUCache } from "lru-cache";
+import type { ListedObject } from "../../objectstore/index.ts";
 import { incarnationPrefix, type PoolIncarnation, parseLfsKey } from "../lfs/lfs-keys.ts";
-import type { ListedObject } from "../object-store.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
 import {
   artifactKey,

@@ -1,6 +1,6 @@
 import { Backoff, CodedError } from "../../base/index.ts";
+import type { ListedObject } from "../../objectstore/index.ts";
 import { retries } from "../artifacts/download-range.ts";
-import type { ListedObject } from "../object-store.ts";
 import type { Generation } from "../records/generation.ts";
 import { artifactsOf } from "../records/generation-artifacts.ts";
 import { replacesContent } from "../records/generation-reader.ts";

@@ -1,5 +1,5 @@
 import { Backoff, type Clock, CodedError, type Random } from "../../base/index.ts";
-import type { ObjectStore } from "../object-store.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import { leaseMarkKey } from "../records/keys.ts";
 
 export interface LeaseMarksDeps {

@@ -1,5 +1,5 @@
+import type { ObjectStore } from "../../objectstore/index.ts";
 import { digestOfBytes } from "../artifacts/digest-of-bytes.ts";
-import type { ObjectStore } from "../object-store.ts";
 import { damageError } from "../records/damage-error.ts";
 import { inheritanceKey, type PoolIncarnation } from "./lfs-keys.ts";
 

@@ -1,6 +1,6 @@
 import { LRUCache } from "lru-cache";
+import { listAll } from "../../objectstore/index.ts";
 import { RecordChain, type RecordChainDeps } from "../records/record-chain.ts";
-import { listAll } from "../scan/list-all.ts";
 import { type Ancestor, readInheritance, writeInheritance } from "./inheritance.ts";
 import {
   acceptedKey,

@@ -1,4 +1,4 @@
-import type { ListedObject } from "../object-store.ts";
+import type { ListedObject } from "../../objectstore/index.ts";
 import { parseLfsKey } from "./lfs-keys.ts";
 
 /** An incarnation of a repository in the pool that exists or can still be restored. */

@@ -1,6 +1,5 @@
-import { type ByteString, CodedError } from "../../base/index.ts";
+import { allOrAbort, type ByteString, CodedError } from "../../base/index.ts";
 import { type LocalPack, type PackedRefTable, RefStack, type SymbolicRefs } from "../../refs/index.ts";
-import { allOrAbort } from "../all-or-abort.ts";
 import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";

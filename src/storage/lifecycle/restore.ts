@@ -1,11 +1,10 @@
-import { CodedError, randomHex } from "../../base/index.ts";
+import { allOrAbort, CodedError, randomHex } from "../../base/index.ts";
+import { readStoreTime } from "../../objectstore/index.ts";
 import type { LocalPack, RefStack } from "../../refs/index.ts";
-import { allOrAbort } from "../all-or-abort.ts";
 import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
 import { readRetained } from "../collect/retained-names.ts";
-import { readStoreTime } from "../collect/store-time.ts";
 import type { ChangeDeps } from "../commit/change-repository.ts";
 import { changeRepository } from "../commit/change-repository.ts";
 import { LfsObjects } from "../lfs/lfs-objects.ts";

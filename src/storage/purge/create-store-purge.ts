@@ -1,14 +1,13 @@
 import { CodedError } from "../../base/index.ts";
+import { listAll, readStoreTime } from "../../objectstore/index.ts";
 import { fetchArtifactFile } from "../artifacts/fetch-artifact.ts";
 import { inBatches } from "../collect/in-batches.ts";
 import { listPoolFiles } from "../collect/pool-files.ts";
 import { PoolMembers, type PoolMembersOptions } from "../collect/pool-members.ts";
-import { readStoreTime } from "../collect/store-time.ts";
 import type { ChangeDeps } from "../commit/change-repository.ts";
 import { firstOfIncarnation } from "../lifecycle/incarnation-span.ts";
 import { ifDamaged } from "../records/damage-error.ts";
 import { artifactsPrefix, endMarksPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeMarksPrefix } from "../records/keys.ts";
-import { listAll } from "../scan/list-all.ts";
 import { classifyCopies } from "./lfs-copies.ts";
 import type { StorePurge, UsedPool } from "./store-purge.ts";
 

@@ -1,6 +1,6 @@
+import type { ListedObject } from "../../objectstore/index.ts";
 import type { Member } from "../collect/pool-members.ts";
 import { forksOfAcceptedKey, parseLfsKey } from "../lfs/lfs-keys.ts";
-import type { ListedObject } from "../object-store.ts";
 import type { LfsCopies } from "./store-purge.ts";
 
 /** A purge deletes the copies of its own incarnations, and of those ancestors that have ended, which no other purge could reach. */

@@ -1,7 +1,7 @@
 import { CodedError } from "../../base/index.ts";
+import { listAll } from "../../objectstore/index.ts";
 import { checkNotLost, type LostRecordsDeps } from "../collect/check-not-lost.ts";
 import { type ChangeDeps, type ChangeOptions, changeRepository } from "../commit/change-repository.ts";
-import { listAll } from "../scan/list-all.ts";
 import type { Generation } from "./generation.ts";
 import { checksumFormat } from "./generation-codec.ts";
 import { decodeRepositoryPath, markersPrefix, parseMarkerName } from "./keys.ts";

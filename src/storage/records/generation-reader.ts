@@ -1,7 +1,6 @@
 import { LRUCache } from "lru-cache";
-import { type Clock, CodedError } from "../../base/index.ts";
-import { Coalescer } from "../coalescer.ts";
-import type { ObjectStore } from "../object-store.ts";
+import { type Clock, Coalescer, CodedError } from "../../base/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import { damageError, ifDamaged } from "./damage-error.ts";
 import type { Generation } from "./generation.ts";
 import { decodeGeneration, generationLimits, newestRecordFormat } from "./generation-codec.ts";

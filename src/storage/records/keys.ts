@@ -24,9 +24,6 @@ export interface ArtifactNameParts {
 /** Number of random bytes in a repository, pool or transaction id. */
 export const idByteCount = 16;
 
-/** The key of the cluster's id. */
-export const clusterIdKey = "cluster-id";
-
 /** The key of the secret with which nodes sign URLs. */
 export const urlSecretKey = "url-secret";
 

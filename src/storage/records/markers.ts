@@ -1,6 +1,6 @@
-import { allOrAbort } from "../all-or-abort.ts";
+import { allOrAbort } from "../../base/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import { firstOfIncarnation } from "../lifecycle/incarnation-span.ts";
-import type { ObjectStore } from "../object-store.ts";
 import type { Generation } from "./generation.ts";
 import type { GenerationReader } from "./generation-reader.ts";
 import {

@@ -1,7 +1,7 @@
 import { Backoff, type Clock, CodedError, type Random, randomHex, startDeadline } from "../../base/index.ts";
+import type { ListedObject, ObjectStore } from "../../objectstore/index.ts";
+import { listAll } from "../../objectstore/index.ts";
 import { digestOfBytes } from "../artifacts/digest-of-bytes.ts";
-import type { ListedObject, ObjectStore } from "../object-store.ts";
-import { listAll } from "../scan/list-all.ts";
 import { damageError } from "./damage-error.ts";
 
 export interface RecordChainDeps {

@@ -1,5 +1,5 @@
 import { backoffMs, type Clock, CodedError, type Random, withJitter } from "../../base/index.ts";
-import type { ObjectStore } from "../object-store.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Generation, Lease } from "./generation.ts";
 import type { GenerationDraft } from "./generation-codec.ts";
 import { brokenChain, type GenerationReader } from "./generation-reader.ts";

@@ -1,10 +1,10 @@
+import type { ObjectStore } from "../../objectstore/index.ts";
+import { findObject } from "../../objectstore/index.ts";
 import { inBatches } from "../collect/in-batches.ts";
 import { digestOfObject } from "../lfs/digest-of-object.ts";
-import type { ObjectStore } from "../object-store.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
 import { artifactsOf } from "../records/generation-artifacts.ts";
 import { artifactKey, parseArtifactName } from "../records/keys.ts";
-import { findObject } from "../scan/find-object.ts";
 
 /** The first object file of a generation that is missing from the store or has the wrong size. */
 export async function firstMissingArtifact(store: ObjectStore, generation: Generation, signal: AbortSignal): Promise<Artifact | undefined> {

@@ -1,13 +1,12 @@
 import { parseJson } from "../../base/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
+import { findObject, listAll } from "../../objectstore/index.ts";
 import { digestOfObject } from "../lfs/digest-of-object.ts";
 import { readInheritance } from "../lfs/inheritance.ts";
 import { contentsPrefix, forksOfAcceptedKey, lfsLocksPrefix, lfsObjectKey } from "../lfs/lfs-keys.ts";
-import type { ObjectStore } from "../object-store.ts";
 import { ifDamaged } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import { RecordChain, type RecordChainDeps } from "../records/record-chain.ts";
-import { findObject } from "../scan/find-object.ts";
-import { listAll } from "../scan/list-all.ts";
 import { checkInheritance } from "./check-inheritance.ts";
 import { type Findings, mergeFindings, noFindings, repairable } from "./findings.ts";
 

@@ -1,6 +1,6 @@
 import { CodedError } from "../../base/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import { digestOfBytes } from "../artifacts/digest-of-bytes.ts";
-import type { ObjectStore } from "../object-store.ts";
 import type { Generation } from "../records/generation.ts";
 import { generationLimits } from "../records/generation-codec.ts";
 import type { GenerationReader } from "../records/generation-reader.ts";

@@ -1,10 +1,10 @@
+import type { ObjectStore } from "../../objectstore/index.ts";
+import { listPages } from "../../objectstore/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { ObjectStore } from "../object-store.ts";
 import { isUnreadable } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import type { GenerationReader } from "../records/generation-reader.ts";
 import { repositoriesPrefix } from "../records/keys.ts";
-import { listPages } from "./list-all.ts";
 
 const concurrency = 16;
 

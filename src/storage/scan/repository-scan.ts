@@ -1,10 +1,10 @@
 import { CodedError, Mutex } from "../../base/index.ts";
+import { listPages } from "../../objectstore/index.ts";
 import type { ArtifactDeps } from "../artifacts/artifacts.ts";
 import { RefTables } from "../artifacts/ref-tables.ts";
 import type { Generation } from "../records/generation.ts";
 import { GenerationReader } from "../records/generation-reader.ts";
 import { decodeRepositoryPath, encodeRepositoryPath, repositoriesPrefix } from "../records/keys.ts";
-import { listPages } from "./list-all.ts";
 
 /** Generations whose ref tables are larger are counted one at a time, because the tables are read into memory. */
 const maxConcurrentTableBytes = 4 * 1024 * 1024;

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { systemClock, systemRandom } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
-import { openFilesystemStore } from "../../../src/storage/index.ts";
+import { openFilesystemStore } from "../../../src/objectstore/index.ts";
 import { encodeRepositoryPath, slotKey } from "../../../src/storage/records/keys.ts";
 import { releases } from "../../support/releases/builds.ts";
 import { advertisedRefs, fixtureDir, readManifest, repositoryUrl } from "../../support/releases/fixture.ts";

@@ -5,10 +5,11 @@ import { CodedError, neverAborted, packageRoot, systemClock, systemRandom, unkno
 import { openClient } from "../../../src/cli/open-client.ts";
 import { RevokedTokens } from "../../../src/cluster/revoked-tokens.ts";
 import type { OutboxEntry } from "../../../src/hooks/index.ts";
+import { clusterIdKey, type ObjectStore } from "../../../src/objectstore/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import { Attachments } from "../../../src/repository/clustered/attachments.ts";
 import { StoredOutbox } from "../../../src/repository/clustered/stored-outbox.ts";
-import { artifactsOf, attachmentKey, type Generation, type ObjectStore, protectionFormat } from "../../../src/storage/index.ts";
+import { artifactsOf, attachmentKey, type Generation, protectionFormat } from "../../../src/storage/index.ts";
 import * as storeKeys from "../../../src/storage/records/keys.ts";
 import { readOrCreateUrlSecret } from "../../../src/storage/records/recorded-id.ts";
 import { readAll } from "../../support/base/read-all.ts";
@@ -121,7 +122,7 @@ test("the table covers every kind of key", () => {
     .flatMap((file) => readFileSync(join(dir, file), "utf8").match(/(?<=^export (?:const|function) )\w+(?:Key|Prefix)\b/gm) ?? [])
     .filter((name) => !/^parse|Of[A-Z]/.test(name));
   expect(builders.sort().join(" ")).toBe(
-    "acceptedKey artifactKey artifactsPrefix attachmentKey attachmentsPrefix changeMarksPrefix clusterIdKey contentsPrefix copyStatePrefix " +
+    "acceptedKey artifactKey artifactsPrefix attachmentKey attachmentsPrefix changeMarksPrefix contentsPrefix copyStatePrefix " +
       "endMarksPrefix forkMarkersPrefix forksPrefix " +
       "generationsPrefix incarnationPrefix inheritanceKey leaseMarkKey leasesPrefix lfsLocksPrefix lfsObjectKey lfsPrefix lfsUploadsPrefix " +
       "markersCheckedKey markersPrefix outboxPrefix passMarksPrefix poolsPrefix purgeMarksPrefix " +
@@ -179,7 +180,7 @@ describe.each(damages)("other keys: %s", (how) => {
   test("a running node does not need the cluster's id, and no node joins it with another one", async () => {
     const { dir, store } = await scene.copyStore();
     await using node = await scene.start(dir, "cold");
-    await damage(store, storeKeys.clusterIdKey, how);
+    await damage(store, clusterIdKey, how);
     expect(await scene.read(node)).toEqual(intact);
     // Without any id, a node waits for the store to come back.
     if (how === "delete") return;

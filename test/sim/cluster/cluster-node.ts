@@ -11,20 +11,20 @@ import type { SendRecall } from "../../../src/cluster/leases/lease-peers.ts";
 import type { LocalMember } from "../../../src/gossip/index.ts";
 import type { PushHooks } from "../../../src/hooks/index.ts";
 import { Compactor, GarbageSweep } from "../../../src/maintenance/index.ts";
+import { defaultManagedStoreOptions } from "../../../src/objectstore/index.ts";
+import { ManagedStore } from "../../../src/objectstore/managed/managed-store.ts";
 import { silentLogger as logger, noMetrics as metrics } from "../../../src/observability/index.ts";
 import type { NodeMeta, NodeMeta__Output } from "../../../src/proto/gen/gitaly_gossip/v1/NodeMeta.ts";
 import { messageCodec } from "../../../src/proto/index.ts";
 import { type Decision, decide, ownersOf } from "../../../src/routing/index.ts";
 import {
   changeMarkFormat,
-  defaultManagedStoreOptions,
   leaseFormat,
   newestRecordFormat,
   type ProbedRepositoryStorage,
   ReadLeases,
   SweepMarks,
 } from "../../../src/storage/index.ts";
-import { ManagedStore } from "../../../src/storage/managed/managed-store.ts";
 import { provenStorage, withChangeMarks } from "../../support/storage/scratch-storage.ts";
 import { Client } from "../storage/client.ts";
 import { hourMs, type Scene } from "../storage/scene.ts";

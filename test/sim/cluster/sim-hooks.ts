@@ -2,9 +2,10 @@ import { type Clock, type Random, unknownCaller } from "../../../src/base/index.
 import type { CheckedPush } from "../../../src/git/index.ts";
 import { type Hooks, RepositoryHooks } from "../../../src/hooks/hooks.ts";
 import { PushHooks } from "../../../src/hooks/index.ts";
+import type { ObjectStore } from "../../../src/objectstore/index.ts";
 import { silentLogger as logger } from "../../../src/observability/index.ts";
 import { type OutboxCluster, StoredOutbox } from "../../../src/repository/clustered/stored-outbox.ts";
-import type { ObjectStore, ProbedRepositoryStorage, PublishRequest, PublishResult } from "../../../src/storage/index.ts";
+import type { ProbedRepositoryStorage, PublishRequest, PublishResult } from "../../../src/storage/index.ts";
 import { unreportedMovers } from "../storage/push-book.ts";
 import type { Scene } from "../storage/scene.ts";
 

@@ -104,9 +104,9 @@ export const mutants: readonly Mutant[] = [
     seed: 147,
     shows: /a read returned generation|the store lost generations/,
     edits: [
-      edit("coalescer.ts", "lane.next = undefined;", ""),
-      edit("coalescer.ts", "lane.running--;", "lane.running--;\n lane.next = undefined;"),
-      edit("coalescer.ts", "if (lane.next !== batch) return;", "if (lane.running > 0) return;"),
+      edit("../base/coalescer.ts", "lane.next = undefined;", ""),
+      edit("../base/coalescer.ts", "lane.running--;", "lane.running--;\n lane.next = undefined;"),
+      edit("../base/coalescer.ts", "if (lane.next !== batch) return;", "if (lane.running > 0) return;"),
     ],
   },
   {

@@ -1,5 +1,5 @@
 import { abortable, CodedError, neverAborted, type Random } from "../../../src/base/index.ts";
-import type { ByteRange, CreateResult, ListPage, ListRequest, ObjectStore, ObjectStream, PutBody } from "../../../src/storage/index.ts";
+import type { ByteRange, CreateResult, ListPage, ListRequest, ObjectStore, ObjectStream, PutBody } from "../../../src/objectstore/index.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import type { Coverage } from "./coverage.ts";
 import type { Ledger } from "./ledger.ts";

@@ -1,7 +1,8 @@
 import type { Clock, Random } from "../../../src/base/index.ts";
+import { defaultManagedStoreOptions, type ObjectStore } from "../../../src/objectstore/index.ts";
+import { ManagedStore } from "../../../src/objectstore/managed/managed-store.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { type ChangeTracker, defaultManagedStoreOptions, newestRecordFormat, type ObjectStore } from "../../../src/storage/index.ts";
-import { ManagedStore } from "../../../src/storage/managed/managed-store.ts";
+import { type ChangeTracker, newestRecordFormat } from "../../../src/storage/index.ts";
 import { simRandom } from "../../support/base/sim-random.ts";
 import { provenStorage, withChangeMarks } from "../../support/storage/scratch-storage.ts";
 import type { Plan } from "./plan.ts";

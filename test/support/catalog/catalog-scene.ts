@@ -9,10 +9,11 @@ import {
   type RepositorySource,
 } from "../../../src/catalog/index.ts";
 import { createLoadBalancer, type LoadBalancer } from "../../../src/db/index.ts";
+import { openObjectStore } from "../../../src/objectstore/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { createRepositorySource } from "../../../src/repository/index.ts";
 import { CloseStack, disposeAsync } from "../../../src/server/close-stack.ts";
-import { changedRepositories, openObjectStore, type ProbedRepositoryStorage, RepositoryScan } from "../../../src/storage/index.ts";
+import { changedRepositories, type ProbedRepositoryStorage, RepositoryScan } from "../../../src/storage/index.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import type { PostgresCluster } from "../db/postgres-cluster.ts";
 import { provenStorage, push, withChangeMarks } from "../storage/scratch-storage.ts";

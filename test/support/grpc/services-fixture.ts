@@ -12,6 +12,7 @@ import {
   type ServicesDeps,
 } from "../../../src/grpc/services/index.ts";
 import { Hooks } from "../../../src/hooks/index.ts";
+import type { StoreHealth } from "../../../src/objectstore/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import { postJson } from "../../../src/policy/auth/index.ts";
 import type { Repository__Output } from "../../../src/proto/gen/gitaly/Repository.ts";
@@ -19,14 +20,7 @@ import type { RefEntry } from "../../../src/refs/index.ts";
 import { ClusteredRepositories, createGitSessions, createSmartHttp, LinkedPacks } from "../../../src/repository/index.ts";
 import { Ring } from "../../../src/ring/index.ts";
 import type { MemberInfo, MemberView } from "../../../src/routing/index.ts";
-import type {
-  Generation,
-  PublishRequest,
-  PublishResult,
-  RepositoryStorage,
-  StorageHousekeeping,
-  StoreHealth,
-} from "../../../src/storage/index.ts";
+import type { Generation, PublishRequest, PublishResult, RepositoryStorage, StorageHousekeeping } from "../../../src/storage/index.ts";
 import { memberInfo } from "../cluster/member-view.ts";
 import { repositoryTokens } from "../policy/repository-tokens.ts";
 import { refTableOf } from "../refs/ref-tables.ts";

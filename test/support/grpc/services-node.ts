@@ -6,6 +6,7 @@ import type { CatalogEntry } from "../../../src/catalog/index.ts";
 import { createGit, type GitOptions } from "../../../src/git/index.ts";
 import type { ServicesDeps } from "../../../src/grpc/services/index.ts";
 import { Hooks, type HooksOptions } from "../../../src/hooks/index.ts";
+import { openObjectStore } from "../../../src/objectstore/index.ts";
 import { type Metrics, noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { postJson } from "../../../src/policy/auth/index.ts";
 import {
@@ -20,7 +21,6 @@ import {
 } from "../../../src/repository/index.ts";
 import {
   createRepositoryStorage,
-  openObjectStore,
   openPublicObjects,
   type ProbedRepositoryStorage,
   type PublicObjects,

@@ -1,7 +1,8 @@
 import { type Clock, neverAborted } from "../../../src/base/index.ts";
 import { GarbageSweep, type GarbageSweepDeps } from "../../../src/maintenance/collection/garbage-sweep.ts";
+import type { ListRequest } from "../../../src/objectstore/index.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { type Generation, type ListRequest, SweepMarks } from "../../../src/storage/index.ts";
+import { type Generation, SweepMarks } from "../../../src/storage/index.ts";
 import { IndexedObjects } from "../../sim/cluster/indexed-objects.ts";
 import { settle } from "../base/settle.ts";
 import { simRandom } from "../base/sim-random.ts";

@@ -1,7 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { type Clock, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
+import type { ObjectStore } from "../../../src/objectstore/index.ts";
 import { copyBetweenStores } from "../../../src/storage/copy/copy-between-stores.ts";
-import { claimStore, digestOfBytes, type Generation, LfsObjects, lfsObjectKey, type ObjectStore } from "../../../src/storage/index.ts";
+import { claimStore, digestOfBytes, type Generation, LfsObjects, lfsObjectKey } from "../../../src/storage/index.ts";
 import { artifactKey, artifactName } from "../../../src/storage/records/keys.ts";
 import { MemoryObjectStore, type MemoryObjectStoreOptions } from "./memory-object-store.ts";
 import { overtake, provenStorage } from "./scratch-storage.ts";

@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { CodedError } from "../../../src/base/index.ts";
-import { continueAfter } from "../../../src/storage/drivers/continue-after.ts";
+import { continueAfter } from "../../../src/objectstore/common/listing.ts";
+import { checkListRequest, checkRange, checkRangeStart, checkStoreKey } from "../../../src/objectstore/common/object-store.ts";
 import type {
   ByteRange,
   CreateResult,
@@ -10,8 +11,7 @@ import type {
   ObjectStore,
   ObjectStream,
   PutBody,
-} from "../../../src/storage/index.ts";
-import { checkListRequest, checkRange, checkRangeStart, checkStoreKey } from "../../../src/storage/object-store.ts";
+} from "../../../src/objectstore/index.ts";
 
 /**
  * The faults of a single request.

@@ -1,7 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { ByteRange, Generation, ObjectStream, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
+import type { ByteRange, ObjectStream } from "../../../src/objectstore/index.ts";
+import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { MemoryObjectStore } from "./memory-object-store.ts";
 import { localPack, push } from "./scratch-storage.ts";
 

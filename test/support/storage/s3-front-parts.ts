@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { ObjectStore } from "../../../src/storage/index.ts";
+import type { ObjectStore } from "../../../src/objectstore/index.ts";
 
 interface Upload {
   readonly key: string;

@@ -1,4 +1,4 @@
-import type { ListedObject, ListPage, ListRequest } from "../../../src/storage/index.ts";
+import type { ListedObject, ListPage, ListRequest } from "../../../src/objectstore/index.ts";
 import { MemoryObjectStore } from "./memory-object-store.ts";
 import { type S3Front, startS3Front } from "./s3-front.ts";
 

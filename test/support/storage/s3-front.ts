@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
-import type { ObjectStore } from "../../../src/storage/index.ts";
+import type { ObjectStore } from "../../../src/objectstore/index.ts";
 import type { TestCertificate } from "../network/certificates.ts";
 import { FrontParts, sendFrontAnswer } from "./s3-front-parts.ts";
 import { FrontSender } from "./s3-front-sender.ts";

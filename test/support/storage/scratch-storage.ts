@@ -1,13 +1,13 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
+import type { ObjectStore } from "../../../src/objectstore/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import type { LocalPack, RefUpdate } from "../../../src/refs/index.ts";
 import {
   ChangeTracker,
   createRepositoryStorage,
   type Generation,
-  type ObjectStore,
   type ProbedRepositoryStorage,
   type PublishRequest,
   type PublishResult,

@@ -1,8 +1,8 @@
 // Uploads by a signed URL to the store in GITALY_OBJECT_STORAGE_URL, copies the object and downloads the copy by a signed URL. It is a
 // program, because Node reads NODE_EXTRA_CA_CERTS only at startup.
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { openObjectStore } from "../../../src/objectstore/index.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
-import { openObjectStore } from "../../../src/storage/index.ts";
 
 const deps = { clock: systemClock, random: systemRandom, metrics: noMetrics };
 await using store = await openObjectStore(process.env["GITALY_OBJECT_STORAGE_URL"] ?? "", deps);

@@ -1,6 +1,6 @@
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { openObjectStore } from "../../../src/objectstore/index.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
-import { openObjectStore } from "../../../src/storage/index.ts";
 import { slotKey, slotOfKey } from "../../../src/storage/records/keys.ts";
 
 // Fills slot after slot in the directory from the first argument until it is killed. Prints each acknowledged slot.

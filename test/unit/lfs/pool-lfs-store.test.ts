@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import type { LfsStore } from "../../../src/lfs/lfs-store.ts";
 import { poolLfsStores } from "../../../src/lfs/pool-lfs-store.ts";
-import type { StoreHealth } from "../../../src/storage/index.ts";
+import type { StoreHealth } from "../../../src/objectstore/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { type MemoryFault, MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { provenStorage } from "../../support/storage/scratch-storage.ts";

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { RepositoryPin } from "../../../src/cache/index.ts";
+import { defaultManagedStoreOptions, ManagedStore } from "../../../src/objectstore/managed/managed-store.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
 import { StaleReads } from "../../../src/repository/clustered/stale-reads.ts";
 import type { Generation } from "../../../src/storage/index.ts";
-import { defaultManagedStoreOptions, ManagedStore } from "../../../src/storage/managed/managed-store.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
 import { simRandom } from "../../support/base/sim-random.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";

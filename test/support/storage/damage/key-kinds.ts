@@ -1,5 +1,6 @@
 import { neverAborted } from "../../../../src/base/index.ts";
-import type { ArtifactExt, ObjectStore } from "../../../../src/storage/index.ts";
+import type { ObjectStore } from "../../../../src/objectstore/index.ts";
+import type { ArtifactExt } from "../../../../src/storage/index.ts";
 
 const artifact = (ext: string) => new RegExp(`^pools/\\w+/p/.*\\.${ext}$`);
 const artifacts = {

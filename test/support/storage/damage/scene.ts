@@ -3,20 +3,13 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { neverAborted, systemClock, systemRandom } from "../../../../src/base/index.ts";
 import { GitalyClient } from "../../../../src/client/index.ts";
+import { listAll } from "../../../../src/objectstore/common/listing.ts";
+import { type ObjectStore, openFilesystemStore } from "../../../../src/objectstore/index.ts";
 import { uploadFile } from "../../../../src/storage/artifacts/artifacts.ts";
-import {
-  digestOfBytes,
-  type Generation,
-  lfsUploadsPrefix,
-  newestRecordFormat,
-  type ObjectStore,
-  openFilesystemStore,
-  type Pack,
-} from "../../../../src/storage/index.ts";
+import { digestOfBytes, type Generation, lfsUploadsPrefix, newestRecordFormat, type Pack } from "../../../../src/storage/index.ts";
 import { encodeGeneration } from "../../../../src/storage/records/generation-codec.ts";
 import { encodeRepositoryPath, purgeMarksPrefix, slotKey } from "../../../../src/storage/records/keys.ts";
 import { successor } from "../../../../src/storage/records/successor.ts";
-import { listAll } from "../../../../src/storage/scan/list-all.ts";
 import { git, runGit } from "../../git/stock-git.ts";
 import { ServerFixture } from "../../server/server-fixture.ts";
 import { provenStorage } from "../scratch-storage.ts";

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../../src/base/index.ts";
-import type { ListedObject } from "../../../../src/storage/index.ts";
+import type { ListedObject } from "../../../../src/objectstore/index.ts";
 import { lfsObjectKey, lfsPrefix, lfsUploadsPrefix, type PoolIncarnation } from "../../../../src/storage/lfs/lfs-keys.ts";
 import { LfsObjects } from "../../../../src/storage/lfs/lfs-objects.ts";
 import { type PoolMember, unneededLfsObjects } from "../../../../src/storage/lfs/unneeded-lfs-objects.ts";

@@ -1,0 +1,132 @@
+import { CodedError, errnoOf } from "../../base/index.ts";
+import { describeClockSkew } from "./clock-skew.ts";
+import type { CreateResult } from "./object-store.ts";
+
+/** A failed request to a bucket. It omits the store's message, since some echo signatures. */
+export interface BucketFailure {
+  /** Undefined if there was no response. */
+  readonly status: number | undefined;
+  /** The store's error code, or that of the connection. */
+  readonly code: string;
+  /** The cause and the remedy, if the cause is a mistake in the setup. */
+  readonly advice?: string | undefined;
+  /** True if the credentials are missing or invalid. That may be transient: credentials are rotated, and clocks are corrected. */
+  readonly isUnauthenticated?: boolean;
+  /** True if the failure says nothing about this request, whatever its status. */
+  readonly isTransient?: boolean;
+  readonly retryAfter?: string | undefined;
+  /** The response's Date header. */
+  readonly date?: string | undefined;
+}
+
+/** The code of a failure to obtain credentials. */
+export const noCredentialsCode = "NoCredentials";
+
+/** The cause and the remedy if a store throttles requests. */
+export const throttlingAdvice = "the object store throttles requests; lower the load or raise its rate limit";
+
+/** The delay before a create-only write is retried, if an overloaded store specifies none. */
+const minPauseMs = 500;
+/** The retry delay for callers if the store does not specify one. */
+const defaultPauseMs = 1000;
+
+/** The errors of a TLS handshake with a server whose CA is not trusted. */
+export const unknownCaCodes: readonly string[] = [
+  "DEPTH_ZERO_SELF_SIGNED_CERT",
+  "SELF_SIGNED_CERT_IN_CHAIN",
+  "UNABLE_TO_GET_ISSUER_CERT",
+  "UNABLE_TO_GET_ISSUER_CERT_LOCALLY",
+  "UNABLE_TO_VERIFY_LEAF_SIGNATURE",
+];
+
+const noTls = "the TLS handshake with the object store failed; if it has no TLS, use plain HTTP in its URL";
+const unresolved =
+  "the host name of the object store or its proxy does not resolve; check the endpoint, the region and the proxy variables";
+
+/** The causes and remedies that are the same for all stores. */
+const connectionAdvice: ReadonlyMap<string, string> = new Map([
+  ["CERT_HAS_EXPIRED", "the object store's certificate has expired; renew it, or correct this machine's clock"],
+  ["CERT_NOT_YET_VALID", "the object store's certificate is not valid yet; correct this machine's clock"],
+  ["ERR_TLS_CERT_ALTNAME_INVALID", "the object store's certificate is for another host name; check the endpoint"],
+  ["EPROTO", noTls],
+  ["ERR_SSL_WRONG_VERSION_NUMBER", noTls],
+  ["ECONNREFUSED", "the object store or its proxy refuses connections; check that it runs, and the endpoint and the proxy variables"],
+  ["ENOTFOUND", unresolved],
+  ["EAI_AGAIN", unresolved],
+]);
+
+/** `code` if it is safe to show; else "Error". */
+export function safeCode(code: unknown): string {
+  return typeof code === "string" && /^[A-Za-z0-9_.]{1,64}$/.test(code) ? code : "Error";
+}
+
+/** The failure of a request that got no response, or a broken one. */
+export function connectionFailure(error: unknown): BucketFailure {
+  const code = safeCode(errnoOf(error));
+  const advice = unknownCaCodes.includes(code)
+    ? "the object store's certificate is signed by an unknown CA; name the CA's PEM file in NODE_EXTRA_CA_CERTS"
+    : undefined;
+  return { status: undefined, code, advice };
+}
+
+/** Advice if a response's Date header shows that this machine's clock is wrong. */
+export function clockSkewAdvice(date: string | undefined, nowMs: number): string | undefined {
+  const offsetMs = Date.parse(date ?? "") - nowMs;
+  return Number.isNaN(offsetMs) ? undefined : describeClockSkew(offsetMs);
+}
+
+/** The `store_unavailable` error of a failure. */
+export function bucketError(failure: BucketFailure, op: string, key: string): CodedError {
+  const pauseMs = overloadPauseMs(failure);
+  const overload = pauseMs === undefined ? {} : { overloaded: true, pauseMs };
+  const credentials = failure.isUnauthenticated ? { unauthenticated: true } : {};
+  const fields = { op, key, answer: describe(failure), transient: !isRefusedFailure(failure), ...overload, ...credentials };
+  const message = adviceFor(failure) ?? "the object store is unavailable";
+  return new CodedError("store_unavailable", message, fields, { retryAfterMs: pauseMs || defaultPauseMs });
+}
+
+/** The result of a create-only write that failed without finding an object. */
+export function unknownOutcome(failure: BucketFailure, signal: AbortSignal): CreateResult {
+  if (signal.aborted) return { outcome: "unknown", detail: "timed out", refused: false };
+  const pauseMs = overloadPauseMs(failure);
+  const advice = adviceFor(failure);
+  return {
+    outcome: "unknown",
+    detail: advice === undefined ? describe(failure) : `${advice} (${describe(failure)})`,
+    refused: isRefusedFailure(failure),
+    ...(pauseMs === undefined ? {} : { pauseMs: pauseMs || minPauseMs }),
+  };
+}
+
+/** The error for a successful response that lacks something or contradicts the request. */
+export function invalidResponse(op: string, key: string): CodedError {
+  return new CodedError("store_unavailable", "the object store's response is invalid", { op, key, transient: true });
+}
+
+function adviceFor({ status, code, advice }: BucketFailure): string | undefined {
+  if (status === 407) return "the proxy requires authentication; put USER:PASSWORD@ into the URL in HTTPS_PROXY or HTTP_PROXY";
+  return status === 429 ? throttlingAdvice : (advice ?? connectionAdvice.get(code));
+}
+
+function describe({ status, code }: BucketFailure): string {
+  if (status === undefined) return code;
+  return code === "Error" ? `HTTP ${status}` : `${status} ${code}`;
+}
+
+/** True if the store understood the request and refuses it. */
+export function isRefusedFailure({ status, isUnauthenticated, isTransient }: BucketFailure): boolean {
+  if (status === undefined || isUnauthenticated || isTransient) return false;
+  return status === 501 || (status >= 400 && status < 500 && ![404, 407, 408, 409, 410, 412, 425, 429, 499].includes(status));
+}
+
+/** The retry delay that an overloaded store requests; 0 if it specifies none, undefined if it is not overloaded. */
+function overloadPauseMs({ status, retryAfter = "", date = "" }: BucketFailure): number | undefined {
+  if (status !== 429 && status !== 503) return undefined;
+  const pauseMs = /^\d{1,9}$/.test(retryAfter) ? Number(retryAfter) * 1000 : Date.parse(retryAfter) - Date.parse(date);
+  return Number.isFinite(pauseMs) ? Math.max(0, pauseMs) : 0;
+}
+
+/** The message of a store's error, with the store's response. */
+export function describeFailure({ message, fields }: CodedError): string {
+  return typeof fields["answer"] === "string" ? `${message} (${fields["answer"]})` : message;
+}

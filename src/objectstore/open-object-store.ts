@@ -1,0 +1,78 @@
+import { fileURLToPath } from "node:url";
+import { type Clock, CodedError, type Random } from "../base/index.ts";
+import { type Logger, type Metrics, silentLogger, type Tracer } from "../observability/index.ts";
+import type { MonitorDeps } from "../tasks/index.ts";
+import { openAzureStore } from "./azure/azure-store.ts";
+import { parseAzureUrl } from "./azure/url.ts";
+import type { ObjectStore } from "./common/object-store.ts";
+import { openFilesystemStore } from "./filesystem/filesystem-store.ts";
+import { openGcsStore } from "./gcs/gcs-store.ts";
+import { parseGcsUrl } from "./gcs/url.ts";
+import { defaultManagedStoreOptions, ManagedStore, type ManagedStoreOptions } from "./managed/managed-store.ts";
+import { openS3Store } from "./s3/s3-store.ts";
+import { parseS3Url } from "./s3/url.ts";
+
+export interface OpenObjectStoreDeps extends MonitorDeps {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly metrics: Metrics;
+  readonly tracer?: Tracer | undefined;
+  /** Gets the warnings of the S3 client. Default: they are dropped. */
+  readonly logger?: Logger;
+}
+
+export interface OpenObjectStoreOptions extends Partial<ManagedStoreOptions> {
+  /** Whether to initialize a store in a directory that has none. Default true. */
+  readonly create?: boolean;
+  /** The endpoint of a bucket in URLs that clients get. Default: the one in the store's url. */
+  readonly publicEndpoint?: string | undefined;
+}
+
+/**
+ * Opens the store of a url: `file:///DIR`, `s3://BUCKET/PREFIX`, `gs://BUCKET/PREFIX` or `azblob://CONTAINER/PREFIX`. Sends no request to a
+ * bucket.
+ * Errors: `bad_config`; for a directory also `store_unavailable`.
+ */
+export async function openObjectStore(
+  url: string,
+  deps: OpenObjectStoreDeps,
+  { create = true, publicEndpoint, ...options }: OpenObjectStoreOptions = {},
+): Promise<ObjectStore> {
+  return new ManagedStore(await openDriver(url, { create, publicEndpoint }, deps), { ...defaultManagedStoreOptions, ...options }, deps);
+}
+
+/** Opens an `s3://` bucket whose keys another program chooses. The caller validates them. Sends no request. Errors: `bad_config`. */
+export async function openForeignBucket(url: URL, deps: OpenObjectStoreDeps): Promise<ObjectStore> {
+  const driver = await openS3Store({ ...parseS3Url(url), isForeign: true }, { logger: silentLogger, ...deps });
+  return new ManagedStore(driver, defaultManagedStoreOptions, deps);
+}
+
+async function openDriver(
+  url: string,
+  { create = true, publicEndpoint }: OpenObjectStoreOptions,
+  deps: OpenObjectStoreDeps,
+): Promise<ObjectStore> {
+  const parsed = URL.canParse(url) ? new URL(url) : undefined;
+  if (parsed?.protocol === "s3:") return await openS3Store({ ...parseS3Url(parsed), publicEndpoint }, { logger: silentLogger, ...deps });
+  if (parsed?.protocol === "gs:") return await openGcsStore({ ...parseGcsUrl(parsed), publicEndpoint }, deps);
+  if (parsed?.protocol === "azblob:") return await openAzureStore({ ...parseAzureUrl(parsed, process.env), publicEndpoint }, deps);
+  if (parsed?.protocol === "file:" && (parsed.host === "" || parsed.host === "localhost")) {
+    return await openFilesystemStore({ directory: fileURLToPath(`file://${parsed.pathname}`), create }, deps);
+  }
+  throw new CodedError("bad_config", "object_storage.url is not a file://, s3://, gs:// or azblob:// URL", {
+    key: "object_storage.url",
+    url: redactStoreUrl(url),
+  });
+}
+
+/** The url without user info or a SAS signature, for logs, messages and other nodes. */
+export function redactStoreUrl(url: string): string {
+  if (!URL.canParse(url)) return "(not a url)";
+  const parsed = new URL(url);
+  // A secret with an unescaped slash ends up in the path.
+  if (parsed.protocol !== "file:" && parsed.pathname.includes("@")) return "(not a url)";
+  if (parsed.searchParams.has("sig")) parsed.searchParams.delete("sig");
+  parsed.username = "";
+  parsed.password = "";
+  return parsed.href;
+}

@@ -1,0 +1,26 @@
+import { type Clock, CodedError, type Random, randomHex } from "../base/index.ts";
+import { listAll } from "./common/listing.ts";
+import type { ObjectStore } from "./common/object-store.ts";
+
+const prefix = "probe/time/";
+const leftoverMs = 60 * 60_000;
+
+/**
+ * The time on the store's own clock, which timestamps its objects. Reads it once, by writing an object, and extrapolates from there. It is
+ * never ahead of the store.
+ */
+export async function readStoreTime(
+  { store, clock, random }: { readonly store: ObjectStore; readonly clock: Clock; readonly random: Random },
+  signal: AbortSignal,
+): Promise<() => number> {
+  const key = prefix + randomHex(random, 16);
+  await store.put(key, new Uint8Array(), signal);
+  const writtenAtMs = clock.monotonic();
+  const probes = await listAll(store, prefix, signal);
+  const own = probes.find((probe) => probe.key === key);
+  if (!own) throw new CodedError("store_unavailable", "the object store does not list an object that it took", { key });
+  // Also removes the leftovers of nodes that stopped at this point.
+  const done = probes.filter((probe) => probe === own || probe.lastModifiedMs < own.lastModifiedMs - leftoverMs);
+  await Promise.all(done.map((probe) => store.delete(probe.key, signal)));
+  return () => own.lastModifiedMs + (clock.monotonic() - writtenAtMs);
+}
