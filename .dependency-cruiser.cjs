@@ -116,9 +116,39 @@ const rules = parts.map((part) => ({
   },
 }));
 
+// The folders of a part, lowest first. A folder may import only those of earlier rows, and no file at the top of its part.
+const layers = {
+  objectstore: [["common"], ["azure", "filesystem", "gcs", "managed", "s3"]],
+  storage: [
+    ["records"],
+    ["artifacts", "leases", "lfs"],
+    ["commit", "scan"],
+    ["changes", "lifecycle"],
+    ["collect", "repair"],
+    ["copy", "purge"],
+  ],
+};
+const layerRules = Object.entries(layers).flatMap(([part, rows]) => [
+  ...rows.flatMap((row, at) =>
+    row.map((folder) => ({
+      name: `${part}-${folder}-layer`,
+      severity: "error",
+      from: { path: `^src/${part}/${folder}/` },
+      to: { path: `^src/${part}/`, pathNot: `^src/${part}/(${[folder, ...rows.slice(0, at).flat()].join("|")})/` },
+    })),
+  ),
+  {
+    name: `${part}-folder-without-layer`,
+    severity: "error",
+    from: {},
+    to: { path: `^src/${part}/[^/]+/`, pathNot: `^src/${part}/(${rows.flat().join("|")})/` },
+  },
+]);
+
 module.exports = {
   forbidden: [
     ...rules,
+    ...layerRules,
     {
       name: "no-cycles",
       severity: "error",

@@ -1,7 +1,7 @@
 import { CodedError, Semaphore } from "../base/index.ts";
 import type { ObjectStore } from "../objectstore/index.ts";
+import { digestOfObject } from "../objectstore/index.ts";
 import type { Logger } from "../observability/index.ts";
-import { digestOfObject } from "../storage/index.ts";
 import type { BackgroundJobs } from "./background-jobs.ts";
 import type { DirectLfsStore, LfsObjectLocation, LfsStore } from "./lfs-store.ts";
 import type { Pointer } from "./messages.ts";

@@ -1,5 +1,5 @@
 export { describeClockSkew } from "./common/clock-skew.ts";
-export { findObject, listAll, listPages } from "./common/listing.ts";
+export { findObject, inBatches, listAll, listPages } from "./common/listing.ts";
 export type {
   ByteRange,
   CreateResult,
@@ -13,6 +13,7 @@ export type {
   SignedRequest,
 } from "./common/object-store.ts";
 export { clusterIdKey, isStoreKey, withoutFanOut } from "./common/object-store.ts";
+export { digestOfObject } from "./digest-of-object.ts";
 export { FilesystemStore, openFilesystemStore } from "./filesystem/filesystem-store.ts";
 export { fannedOutKey, fanOutMark, isSlotLike } from "./filesystem/layout.ts";
 export type { ManagedStoreOptions } from "./managed/managed-store.ts";

@@ -14,23 +14,28 @@ import type { Logger, Metrics } from "../observability/index.ts";
 import type { ProtectionChange } from "../refs/index.ts";
 import type { MonitorDeps } from "../tasks/index.ts";
 import { type FetchOptions, fetchArtifactFile } from "./artifacts/fetch-artifact.ts";
-import { mergeStoredRefTables } from "./artifacts/merge-ref-tables.ts";
 import type { RefTableFiles } from "./artifacts/ref-table-files.ts";
 import { RefTables } from "./artifacts/ref-tables.ts";
 import type { ChangeTracker } from "./changes/change-tracker.ts";
+import { addChecksums } from "./collect/add-checksums.ts";
 import type { LostRecordsDeps } from "./collect/check-not-lost.ts";
-import type { CollectOptions } from "./collect/collect-pool.ts";
-import type { CollectResult, SweepResult } from "./collect/collect-result.ts";
+import type { CollectOptions, CollectResult, SweepResult } from "./collect/collect-pool.ts";
+import type { CollectRequest } from "./collect/pool-members.ts";
 import { recentArtifacts } from "./collect/recent-artifacts.ts";
 import { StoreCollector } from "./collect/store-collector.ts";
 import type { ChangeDeps } from "./commit/change-repository.ts";
-import { changeSymbolicRef } from "./commit/change-symbolic-ref.ts";
+import { storageMetrics } from "./commit/group-commit.ts";
+import { type LeasedGeneration, LeasedReads } from "./commit/leased-reads.ts";
+import { mergeStoredRefTables } from "./commit/merge-ref-tables.ts";
+import type { PublishRequest, PublishResult } from "./commit/publish-request.ts";
 import { Publisher, type PublisherOptions } from "./commit/publisher.ts";
 import { type CommitGraphReplacement, replaceCommitGraph } from "./commit/replace-commit-graph.ts";
 import { type PackReplacement, replacePacks } from "./commit/replace-packs.ts";
-import { type LeasedGeneration, LeasedReads } from "./leases/leased-reads.ts";
 import { ReadLeases } from "./leases/read-leases.ts";
+import { changeSymbolicRef } from "./lifecycle/change-symbolic-ref.ts";
 import { type ForkRequest, forkRepository } from "./lifecycle/fork.ts";
+import { type HistoryEntry, type HistoryRequest, readHistory, readHistoryPastDamage, type UnreadableEntry } from "./lifecycle/history.ts";
+import type { CreateOptions } from "./lifecycle/lifecycle.ts";
 import {
   changeExpiry,
   changeHead,
@@ -40,30 +45,19 @@ import {
   draftRepository,
   removeRepository,
 } from "./lifecycle/lifecycle.ts";
+import { removePastDamage } from "./lifecycle/remove-past-damage.ts";
 import { type RestoreRequest, restoreRepository } from "./lifecycle/restore.ts";
 import { createStorePurge } from "./purge/create-store-purge.ts";
 import type { StorePurge } from "./purge/store-purge.ts";
-import { addChecksums } from "./records/add-checksums.ts";
 import { ifDamaged } from "./records/damage-error.ts";
 import type { Artifact, Generation } from "./records/generation.ts";
 import { checksumFormat, encodeGeneration, leaseFormat, newestRecordFormat } from "./records/generation-codec.ts";
 import { GenerationReader, type GenerationReaderDeps, type GenerationReaderOptions } from "./records/generation-reader.ts";
-import { type HistoryEntry, type HistoryRequest, readHistory, readHistoryPastDamage, type UnreadableEntry } from "./records/history.ts";
 import { poolsPrefix } from "./records/keys.ts";
 import type { RecordEncoder, SlotDeps } from "./records/slot.ts";
-import { removePastDamage } from "./repair/remove-past-damage.ts";
 import { createStoreRepair, type StoreRepair } from "./repair/store-repair.ts";
-import type {
-  CollectRequest,
-  CreateOptions,
-  HeldRefTable,
-  PublishRequest,
-  PublishResult,
-  RepositoryStorage,
-  StorageHousekeeping,
-} from "./repository-storage.ts";
+import type { HeldRefTable, RepositoryStorage, StorageHousekeeping } from "./repository-storage.ts";
 import { listPaths } from "./scan/list-paths.ts";
-import { storageMetrics } from "./storage-metrics.ts";
 
 /** Limits and timeouts of a repository storage. */
 export interface RepositoryStorageOptions

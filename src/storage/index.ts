@@ -1,4 +1,3 @@
-export { digestOfBytes } from "./artifacts/digest-of-bytes.ts";
 export { openPublicObjects, type PublicObjects } from "./artifacts/public-objects.ts";
 export type { RefTableFile, RefTableFiles } from "./artifacts/ref-table-files.ts";
 export { hasManyRefTables } from "./artifacts/store-refs.ts";
@@ -7,6 +6,8 @@ export { ChangeTracker } from "./changes/change-tracker.ts";
 export { changedRepositories } from "./changes/changed-repositories.ts";
 export { SweepMarks } from "./changes/sweep-marks.ts";
 export { trackedStore } from "./changes/tracked-store.ts";
+export type { LeasedGeneration } from "./commit/leased-reads.ts";
+export type { PublishRequest, PublishResult } from "./commit/publish-request.ts";
 export type { PackReplacement } from "./commit/replace-packs.ts";
 export { type CopyStoreOptions, copyStore } from "./copy/copy-store.ts";
 export { claimStore, readStoreIdentity, type StoreIdentity } from "./copy/store-identity.ts";
@@ -16,19 +17,15 @@ export {
   type RepositoryStorageDeps,
   type RepositoryStorageOptions,
 } from "./create-repository-storage.ts";
-export type { LeasedGeneration } from "./leases/leased-reads.ts";
-export { newestForClient } from "./leases/newest-for-client.ts";
 export { type LeasePeers, ReadLeases, type Recall } from "./leases/read-leases.ts";
-export { digestOfObject } from "./lfs/digest-of-object.ts";
 export type { PoolIncarnation } from "./lfs/lfs-keys.ts";
-export { lfsLocksPrefix, lfsObjectKey, lfsUploadsPrefix } from "./lfs/lfs-keys.ts";
+export { attachmentKey, lfsLocksPrefix, lfsObjectKey, lfsUploadsPrefix } from "./lfs/lfs-keys.ts";
 export { LfsObjects } from "./lfs/lfs-objects.ts";
+export type { HistoryEntry, UnreadableEntry } from "./lifecycle/history.ts";
+export type { CreateOptions } from "./lifecycle/lifecycle.ts";
 export type { HeldArtifact, UsedPool } from "./purge/store-purge.ts";
-export { attachmentKey } from "./records/attachment-key.ts";
-export { type Artifact, contentDigest, type Generation, type Lease, type Pack } from "./records/generation.ts";
-export { artifactsOf } from "./records/generation-artifacts.ts";
+export { type Artifact, artifactsOf, contentDigest, digestOfBytes, type Generation, type Lease, type Pack } from "./records/generation.ts";
 export { canStoreCommitGraph, generationLimits, leaseFormat, newestRecordFormat, protectionFormat } from "./records/generation-codec.ts";
-export type { HistoryEntry, UnreadableEntry } from "./records/history.ts";
 export { type ArtifactExt, outboxPrefix, parseArtifactName, revokedTokensPrefix } from "./records/keys.ts";
 export { coveredObjects, layerOf } from "./records/labels.ts";
 export { objectsFromBase, packRoles, packsInRoles } from "./records/pack-roles.ts";
@@ -37,12 +34,6 @@ export { readClusterId, readOrCreateClusterId } from "./records/recorded-id.ts";
 export { isOptional } from "./repair/drop-optional.ts";
 export { type Findings, mergeFindings } from "./repair/findings.ts";
 export type { CheckOptions, StoreRepair } from "./repair/store-repair.ts";
-export type {
-  CreateOptions,
-  HeldRefTable,
-  PublishRequest,
-  PublishResult,
-  RepositoryStorage,
-  StorageHousekeeping,
-} from "./repository-storage.ts";
+export type { HeldRefTable, RepositoryStorage, StorageHousekeeping } from "./repository-storage.ts";
+export { newestForClient } from "./repository-storage.ts";
 export { RepositoryScan, type ScannedRepository } from "./scan/repository-scan.ts";

@@ -1,97 +1,24 @@
 import type { ByteString } from "../base/index.ts";
 import type { StoreHealth } from "../objectstore/index.ts";
-import type {
-  LocalPack,
-  ObjectFormat,
-  PackedRefTable,
-  ProtectionChange,
-  PushRestrictions,
-  RefResult,
-  RefStack,
-  RefUpdate,
-} from "../refs/index.ts";
+import type { ProtectionChange, RefStack } from "../refs/index.ts";
 import type { FetchOptions } from "./artifacts/fetch-artifact.ts";
-import type { CollectResult, SweepResult } from "./collect/collect-result.ts";
+import type { CollectResult, SweepResult } from "./collect/collect-pool.ts";
+import type { CollectRequest } from "./collect/pool-members.ts";
+import type { LeasedGeneration } from "./commit/leased-reads.ts";
+import type { PublishRequest, PublishResult } from "./commit/publish-request.ts";
 import type { CommitGraphReplacement } from "./commit/replace-commit-graph.ts";
 import type { PackReplacement } from "./commit/replace-packs.ts";
-import type { LeasedGeneration } from "./leases/leased-reads.ts";
-import type { PoolIncarnation } from "./lfs/lfs-keys.ts";
 import type { ForkRequest } from "./lifecycle/fork.ts";
+import type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./lifecycle/history.ts";
+import type { CreateOptions } from "./lifecycle/lifecycle.ts";
 import type { RestoreRequest } from "./lifecycle/restore.ts";
 import type { StorePurge } from "./purge/store-purge.ts";
-import type { Artifact, Generation, Pack } from "./records/generation.ts";
-import type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./records/history.ts";
+import type { Artifact, Generation } from "./records/generation.ts";
 import type { StoreRepair } from "./repair/store-repair.ts";
 
 /** The refs of a generation. They can be read until this is disposed. */
 export interface HeldRefTable extends Disposable {
   readonly refs: RefStack;
-}
-
-export interface PublishRequest {
-  readonly path: string;
-  /** The generation the caller checked its objects against. */
-  readonly base: Generation;
-  /** If empty, the objects are stored unreachable until the repository is pruned. */
-  readonly updates: readonly RefUpdate[];
-  /** All or none. */
-  readonly atomic: boolean;
-  readonly packs: readonly LocalPack[];
-  /** Other writes that run beside the uploads, and must be durable before the record is sent. If it rejects, nothing is committed. */
-  readonly prerequisite?: Promise<unknown> | undefined;
-  /** The pushing user, if known. */
-  readonly actor?: string;
-  /** Whether HEAD is left unchanged even if this creates the first branch. Default false. */
-  readonly keepsHead?: boolean;
-  /** Whether it fails with `conflict` if a symbolic ref redirects an update in another way than in `base`. Default false. */
-  readonly keepsTargets?: boolean;
-  /** How many client pushes the updates come from. Default 1. */
-  readonly pushes?: number;
-  /**
-   * Returns the refs whose new value is not connected in `base`. Called before committing on a generation other than the request's `base`,
-   * if that one has since lost packs or was pruned.
-   */
-  readonly disconnected: (base: Generation, updates: readonly RefUpdate[], signal: AbortSignal) => Promise<readonly ByteString[]>;
-  /** What is forbidden on all branches, not only on protected ones. Default: nothing. */
-  readonly restrictions?: PushRestrictions | undefined;
-  /** Whether an update's new commit has its old one in its history. Called only if a rule depends on that. Default: none has. */
-  readonly isFastForward?: (update: RefUpdate, signal: AbortSignal) => Promise<boolean>;
-}
-
-export interface PublishResult {
-  /** The generation that the push was committed in, or else the newest one that was seen. */
-  readonly generation: Generation;
-  /** In the order of the request's updates. */
-  readonly results: readonly RefResult[];
-  /** The request's packs as stored. */
-  readonly packs: readonly Pack[];
-}
-
-/** What a new repository starts with. */
-export interface CreateOptions {
-  readonly objectFormat: ObjectFormat;
-  /** A full ref name. */
-  readonly head: ByteString;
-  /**
-   * Whether the user chose `head`. If not, the first push that creates branches sets HEAD: to `main`, else `master`, else the first branch
-   * in byte order. Default false.
-   */
-  readonly headChosen?: boolean;
-  /** When the repository expires, in milliseconds since 1970. Default: 0, which means never. */
-  readonly expiresAtMs?: number;
-  /** The creating user, if known. */
-  readonly actor?: string;
-  /** Default: the repository is empty. */
-  readonly content?: InitialContent;
-}
-
-/** The content of a repository's first generation. */
-interface InitialContent {
-  readonly refs: PackedRefTable;
-  /** They hold the whole history of the refs. */
-  readonly packs: readonly LocalPack[];
-  /** Stores what belongs to the new incarnation outside its generations. Called before the commit, and again after a lost race. */
-  readonly attach: (incarnation: PoolIncarnation, signal: AbortSignal) => Promise<void>;
 }
 
 /**
@@ -241,9 +168,11 @@ export interface StorageHousekeeping {
   sweepPool(poolId: string, storeTime: () => number, signal: AbortSignal): Promise<SweepResult>;
 }
 
-export interface CollectRequest {
-  /** Does not wait for running pushes. */
-  readonly atOnce: boolean;
-  /** The incarnations of this path have no retention: only a live newest generation is kept. */
-  readonly purgedPath?: string | undefined;
+/** The newest generation for a client's read: under this node's read lease if it can, else from the store. */
+export async function newestForClient(
+  storage: Pick<RepositoryStorage, "leased" | "newest">,
+  path: string,
+  signal: AbortSignal,
+): Promise<Generation | undefined> {
+  return storage.leased(path)?.generation ?? (await storage.newest(path, signal));
 }

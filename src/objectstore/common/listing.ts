@@ -1,5 +1,7 @@
 import type { ListedObject, ListPage, ListRequest, ObjectStore } from "./object-store.ts";
 
+const batchSize = 16;
+
 /** All pages of a list. */
 export async function* listPages(store: Pick<ObjectStore, "list">, request: ListRequest, signal: AbortSignal): AsyncGenerator<ListPage> {
   let { continuation } = request;
@@ -31,4 +33,9 @@ export async function findObject(store: Pick<ObjectStore, "list">, key: string, 
     if (objects[0]?.key === key) return objects[0];
   }
   return undefined;
+}
+
+/** Processes the items in small batches, so that a collection leaves the store's other connections to clients. */
+export async function inBatches<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
+  for (let at = 0; at < items.length; at += batchSize) await Promise.all(items.slice(at, at + batchSize).map(work));
 }

@@ -4,10 +4,10 @@ import { readFile, stat } from "node:fs/promises";
 import { allOrAbort, CodedError, nextSlice } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import { type LocalPack, maxRefTableBytes } from "../../refs/index.ts";
-import type { Artifact, Pack } from "../records/generation.ts";
+import { type Artifact, digestOfBytes, type Pack } from "../records/generation.ts";
 import { type ArtifactExt, artifactKey, artifactName } from "../records/keys.ts";
 import { withLabel } from "../records/labels.ts";
-import { digestOfBytes } from "./digest-of-bytes.ts";
+import { objectsFromBase } from "../records/pack-roles.ts";
 import { Download, type DownloadDeps, type DownloadSink } from "./download.ts";
 
 /** The reverse index of a pack with fewer objects is not stored. */
@@ -110,4 +110,14 @@ export async function readArtifact(deps: ArtifactDeps, poolId: string, artifact:
   };
   await new Download({ poolId, artifact }, sink, 0, deps).run(signal);
   return bytes;
+}
+
+/** Uploads a commit-graph with changed-path filters that was written for these packs. */
+export function uploadCommitGraph(
+  store: ObjectStore,
+  scope: UploadScope,
+  { file, packs }: { readonly file: string; readonly packs: readonly Pack[] },
+  signal: AbortSignal,
+): Promise<Artifact> {
+  return uploadFile(store, { ...scope, txid: withLabel(scope.txid, "graph", objectsFromBase(packs)) }, "graph", file, signal);
 }

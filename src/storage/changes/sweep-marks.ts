@@ -1,6 +1,5 @@
-import { listAll, readStoreTime } from "../../objectstore/index.ts";
+import { inBatches, listAll, readStoreTime } from "../../objectstore/index.ts";
 import type { ArtifactDeps } from "../artifacts/artifacts.ts";
-import { inBatches } from "../collect/in-batches.ts";
 import { passMarksPrefix } from "../records/keys.ts";
 import { type ChangeMark, listChangeMarks, markLifeMs, writeChangeMark } from "./change-marks.ts";
 

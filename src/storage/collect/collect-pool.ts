@@ -1,4 +1,4 @@
-import type { ListedObject } from "../../objectstore/index.ts";
+import { inBatches, type ListedObject } from "../../objectstore/index.ts";
 import { changeRepository } from "../commit/change-repository.ts";
 import { gcEpochSlack } from "../commit/commit-blocker.ts";
 import { parseLfsKey } from "../lfs/lfs-keys.ts";
@@ -7,12 +7,18 @@ import type { Generation } from "../records/generation.ts";
 import { checksumFormat } from "../records/generation-codec.ts";
 import { parseArtifactName } from "../records/keys.ts";
 import { markEnded, markerKeys, writeMarkers } from "../records/markers.ts";
+import { writtenAtMs } from "../records/retained-names.ts";
 import { checkNotLost } from "./check-not-lost.ts";
-import type { SweepResult } from "./collect-result.ts";
-import { inBatches } from "./in-batches.ts";
 import { listPoolFiles, type PoolFiles } from "./pool-files.ts";
 import { type CollectDeps, ignoreRaces, type Member, PoolMembers, type PoolMembersOptions } from "./pool-members.ts";
-import { writtenAtMs } from "./retained-names.ts";
+
+/** The result of a run, and what it leaves to do. */
+export interface SweepResult extends CollectResult {
+  /** Whether a later run has nothing to do unless the pool is written to: no garbage is waiting, and nothing is pending or will expire. */
+  readonly isSettled: boolean;
+  /** Whether the newest record of a live repository has no checksum. */
+  readonly lacksChecksums: boolean;
+}
 
 export interface CollectOptions extends PoolMembersOptions {
   /** Minimum time between two bumps of a repository's collection epoch, in milliseconds. A push has at least this long to finish. */
@@ -133,4 +139,14 @@ function changesWithTime(files: PoolFiles, { incarnations, needed, current }: Po
 
 function ownersOf(files: readonly UnneededFile[]): ReadonlySet<string> {
   return new Set(files.map(({ repoId }) => repoId).filter((repoId) => repoId !== ""));
+}
+
+/** The result of a garbage collection run. */
+export interface CollectResult {
+  readonly deleted: number;
+  readonly deletedBytes: number;
+  /** Unreferenced artifacts that a running push may still commit. A later run deletes them. */
+  readonly heldBack: number;
+  /** Files that stay because nothing shows whether their repository exists or has ended. */
+  readonly unaccounted: number;
 }

@@ -1,11 +1,11 @@
 import { Coalescer } from "../../base/index.ts";
+import { inBatches } from "../../objectstore/index.ts";
 import type { ArtifactDeps } from "../artifacts/artifacts.ts";
 import { isUnreadable } from "../records/damage-error.ts";
 import { markersCheckedKey, poolsPrefix } from "../records/keys.ts";
 import { missingMarkers, writeMarkers } from "../records/markers.ts";
+import type { RetainedDeps } from "../records/retained-names.ts";
 import { RepositoryScan, type ScannedRepository } from "../scan/repository-scan.ts";
-import { inBatches } from "./in-batches.ts";
-import type { RetainedDeps } from "./retained-names.ts";
 
 /**
  * Backfills the markers of every repository in the store, once. Earlier versions wrote one marker for a fork, which may be lost, and no end

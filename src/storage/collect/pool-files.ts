@@ -1,7 +1,6 @@
 import type { ListedObject, ObjectStore } from "../../objectstore/index.ts";
 import { listAll } from "../../objectstore/index.ts";
-import { inheritanceKey, lfsPrefix, parseLfsKey } from "../lfs/lfs-keys.ts";
-import { attachmentKey } from "../records/attachment-key.ts";
+import { attachmentKey, inheritanceKey, lfsPrefix, parseLfsKey } from "../lfs/lfs-keys.ts";
 import { artifactsPrefix, parseArtifactName } from "../records/keys.ts";
 import { withoutLabel } from "../records/labels.ts";
 

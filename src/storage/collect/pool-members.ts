@@ -1,12 +1,11 @@
 import { CodedError, randomHex } from "../../base/index.ts";
 import { findObject, listAll } from "../../objectstore/index.ts";
 import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
-import { lastOfIncarnation } from "../lifecycle/incarnation-span.ts";
 import { isExpired, removeRepository } from "../lifecycle/lifecycle.ts";
 import { damageError } from "../records/damage-error.ts";
 import { firstGeneration } from "../records/first-generation.ts";
-import type { Generation } from "../records/generation.ts";
-import { artifactsOf } from "../records/generation-artifacts.ts";
+import { artifactsOf, type Generation } from "../records/generation.ts";
+import { lastOfIncarnation } from "../records/incarnation-span.ts";
 import {
   artifactKey,
   decodeRepositoryPath,
@@ -20,12 +19,18 @@ import {
   purgeMarksPrefix,
 } from "../records/keys.ts";
 import { findMarker } from "../records/markers.ts";
+import { readRetained, restoreMarginMs } from "../records/retained-names.ts";
 import { fillSlot } from "../records/slot.ts";
 import { successor } from "../records/successor.ts";
-import type { CollectRequest } from "../repository-storage.ts";
 import { checkNotLost, type LostRecordsDeps } from "./check-not-lost.ts";
 import type { PoolFiles } from "./pool-files.ts";
-import { readRetained, restoreMarginMs } from "./retained-names.ts";
+
+export interface CollectRequest {
+  /** Does not wait for running pushes. */
+  readonly atOnce: boolean;
+  /** The incarnations of this path have no retention: only a live newest generation is kept. */
+  readonly purgedPath?: string | undefined;
+}
 
 export interface PoolMembersOptions extends ChangeOptions, Pick<CollectRequest, "purgedPath"> {
   /** How long artifacts of a superseded generation are retained for slow readers and for a restore, in milliseconds. */

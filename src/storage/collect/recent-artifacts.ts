@@ -1,8 +1,7 @@
-import { findObject, readStoreTime } from "../../objectstore/index.ts";
+import { findObject, inBatches, readStoreTime } from "../../objectstore/index.ts";
 import type { ArtifactDeps } from "../artifacts/artifacts.ts";
 import type { Artifact } from "../records/generation.ts";
 import { artifactKey } from "../records/keys.ts";
-import { inBatches } from "./in-batches.ts";
 
 /** The artifacts that are younger than `ageMs`, by the store's clock. */
 export async function recentArtifacts(

@@ -1,9 +1,8 @@
 import { readStoreTime } from "../../objectstore/index.ts";
-import type { CollectRequest } from "../repository-storage.ts";
+import type { CollectResult, SweepResult } from "./collect-pool.ts";
 import { type CollectOptions, PoolCollector } from "./collect-pool.ts";
-import type { CollectResult, SweepResult } from "./collect-result.ts";
 import { MarkerCheck } from "./marker-check.ts";
-import type { CollectDeps } from "./pool-members.ts";
+import type { CollectDeps, CollectRequest } from "./pool-members.ts";
 
 /** Collects the pools of a store, once its markers have been checked. Errors: those of `PoolCollector`. */
 export class StoreCollector {

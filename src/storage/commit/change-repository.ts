@@ -6,9 +6,9 @@ import type { GenerationReader } from "../records/generation-reader.ts";
 import { idByteCount } from "../records/keys.ts";
 import { fillSlot, type RecordEncoder, type SlotOutcome } from "../records/slot.ts";
 import { type Content, successor, type Transaction } from "../records/successor.ts";
-import { basePastDamage } from "../repair/past-damage.ts";
 import { commitBlocker, type Incarnation } from "./commit-blocker.ts";
 import { withCommitTimeout } from "./commit-timeout.ts";
+import { basePastDamage } from "./past-damage.ts";
 
 export interface ChangeOptions {
   /** The name of this node, which its records contain. */

@@ -1,6 +1,6 @@
 import { type Clock, CodedError, type Random, randomHex, runInSlices, startDeadline } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
-import type { Logger } from "../../observability/index.ts";
+import type { Counter, Histogram, Logger, Metrics } from "../../observability/index.ts";
 import { checkSameTargets, initialHead, type RefStack, type RefUpdate } from "../../refs/index.ts";
 import type { HeldRefs, RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
@@ -11,10 +11,16 @@ import type { GenerationReader } from "../records/generation-reader.ts";
 import { idByteCount } from "../records/keys.ts";
 import { fillSlot, type RecordEncoder, type SlotLeases, type SlotOutcome, type SlotRecord } from "../records/slot.ts";
 import { successor, type Transaction } from "../records/successor.ts";
-import type { StorageMetrics } from "../storage-metrics.ts";
 import { commitTimeoutError, withCommitTimeout } from "./commit-timeout.ts";
 import { type MergedGroup, mergeGroup } from "./merge.ts";
 import type { PushMember } from "./push-member.ts";
+
+/** The metrics of commits. */
+interface StorageMetrics {
+  readonly commits: Counter;
+  readonly racesLost: Counter;
+  readonly groupSize: Histogram;
+}
 
 /** Limits of one commit. */
 export interface GroupCommitOptions {
@@ -237,4 +243,15 @@ export class GroupCommit {
 function changesForHead({ changes }: MergedGroup, members: readonly PushMember[]): readonly RefUpdate[] {
   const others = new Set(members.flatMap(({ request }) => (request.keepsHead ? request.updates.map(({ ref }) => ref) : [])));
   return changes.filter(({ ref }) => !others.has(ref));
+}
+
+/** Defines the metrics of commits, or finds them if they exist. */
+export function storageMetrics(metrics: Metrics): StorageMetrics {
+  return {
+    commits: metrics.counter("gitaly_storage_commits_total", "Generation writes by this node, by outcome (won, unknown, failed).", [
+      "outcome",
+    ]),
+    racesLost: metrics.counter("gitaly_storage_races_lost_total", "Generation writes that lost to a concurrent writer."),
+    groupSize: metrics.histogram("gitaly_storage_commit_group_size", "Pushes committed by one generation.", [], [1, 2, 4, 8, 16, 32, 64]),
+  };
 }

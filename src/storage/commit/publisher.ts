@@ -2,8 +2,8 @@ import { abortable, allOrAbort, BatchQueue, CodedError, linkSignals, randomHex, 
 import { uploadPack } from "../artifacts/artifacts.ts";
 import type { Pack } from "../records/generation.ts";
 import { idByteCount } from "../records/keys.ts";
-import type { PublishRequest, PublishResult } from "../repository-storage.ts";
 import { GroupCommit, type GroupCommitDeps, type GroupCommitOptions } from "./group-commit.ts";
+import type { PublishRequest, PublishResult } from "./publish-request.ts";
 import { PushMember } from "./push-member.ts";
 import { PushRules } from "./push-rules.ts";
 

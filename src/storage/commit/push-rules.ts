@@ -1,7 +1,7 @@
 import type { ByteString } from "../../base/index.ts";
 import { forbiddenUpdates, type RefUpdate, type Rejection } from "../../refs/index.ts";
 import type { Generation } from "../records/generation.ts";
-import type { PublishRequest } from "../repository-storage.ts";
+import type { PublishRequest } from "./publish-request.ts";
 
 /** Applies the branch rules to one push. The rules come from the generation that it is committed on, so no race gets past them. */
 export class PushRules {

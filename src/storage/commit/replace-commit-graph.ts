@@ -1,5 +1,5 @@
 import { randomHex } from "../../base/index.ts";
-import { uploadCommitGraph } from "../artifacts/upload-commit-graph.ts";
+import { uploadCommitGraph } from "../artifacts/artifacts.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
 import { idByteCount } from "../records/keys.ts";
 import { type ChangeDeps, type ChangeOptions, changeRepository } from "./change-repository.ts";

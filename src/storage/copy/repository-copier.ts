@@ -2,7 +2,7 @@ import { Backoff, CodedError } from "../../base/index.ts";
 import type { ListedObject } from "../../objectstore/index.ts";
 import { retries } from "../artifacts/download-range.ts";
 import type { Generation } from "../records/generation.ts";
-import { artifactsOf } from "../records/generation-artifacts.ts";
+import { artifactsOf } from "../records/generation.ts";
 import { replacesContent } from "../records/generation-reader.ts";
 import { artifactKey, slotKey, slotOfKey } from "../records/keys.ts";
 import { isPlaceholder } from "../repair/check-chain.ts";

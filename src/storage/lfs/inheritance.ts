@@ -1,6 +1,6 @@
 import type { ObjectStore } from "../../objectstore/index.ts";
-import { digestOfBytes } from "../artifacts/digest-of-bytes.ts";
 import { damageError } from "../records/damage-error.ts";
+import { digestOfBytes } from "../records/generation.ts";
 import { inheritanceKey, type PoolIncarnation } from "./lfs-keys.ts";
 
 /** An incarnation from which a repository was forked, directly or through other forks. */

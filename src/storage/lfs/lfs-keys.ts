@@ -77,3 +77,11 @@ export function parseLfsKey(key: string): LfsKeyParts | undefined {
   if (repoId === undefined) return undefined;
   return { repoId, kind: directory === "locks" ? "lock" : directory === "uploads" ? "upload" : "file" };
 }
+
+/**
+ * The key of a document that belongs to one incarnation of a repository, such as its custom hooks. It is stored beside the incarnation's
+ * LFS objects, so the collectors of all versions retain and delete it with them.
+ */
+export function attachmentKey(incarnation: PoolIncarnation, kind: string): string {
+  return attachmentsPrefix(incarnation) + kind;
+}

@@ -1,20 +1,19 @@
 import { allOrAbort, type ByteString, CodedError } from "../../base/index.ts";
 import { type LocalPack, type PackedRefTable, RefStack, type SymbolicRefs } from "../../refs/index.ts";
-import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
+import { type UploadScope, uploadCommitGraph, uploadPack } from "../artifacts/artifacts.ts";
+import { firstMissingArtifact } from "../artifacts/check-artifact.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
 import type { TableMerge } from "../artifacts/table-merge.ts";
-import { uploadCommitGraph } from "../artifacts/upload-commit-graph.ts";
 import type { ChangeDeps, ChangeOptions } from "../commit/change-repository.ts";
 import { LfsObjects } from "../lfs/lfs-objects.ts";
 import { damageError } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
-import { artifactsOf } from "../records/generation-artifacts.ts";
+import { artifactsOf } from "../records/generation.ts";
 import { generationLimits } from "../records/generation-codec.ts";
 import { artifactKey } from "../records/keys.ts";
 import { layerOf } from "../records/labels.ts";
 import { type Content, needsUpgrade } from "../records/successor.ts";
-import { firstMissingArtifact } from "../repair/check-artifact.ts";
 import { beginIncarnation } from "./begin-incarnation.ts";
 
 export interface ForkRequest {

@@ -1,15 +1,51 @@
 import { allOrAbort, type ByteString, CodedError } from "../../base/index.ts";
-import { changedProtection, isRefName, noSymbolicRefs, type ProtectionChange, RefStack } from "../../refs/index.ts";
+import {
+  changedProtection,
+  isRefName,
+  type LocalPack,
+  noSymbolicRefs,
+  type ObjectFormat,
+  type PackedRefTable,
+  type ProtectionChange,
+  RefStack,
+} from "../../refs/index.ts";
 import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
 import type { TableMerge } from "../artifacts/table-merge.ts";
 import { type ChangeDeps, type ChangeOptions, changeRepository, newTransaction } from "../commit/change-repository.ts";
+import type { PoolIncarnation } from "../lfs/lfs-keys.ts";
 import { firstGeneration } from "../records/first-generation.ts";
 import type { Generation } from "../records/generation.ts";
 import type { Content } from "../records/successor.ts";
-import type { CreateOptions } from "../repository-storage.ts";
 import { beginIncarnation, lastOfEndedIncarnation, newScope } from "./begin-incarnation.ts";
+
+/** What a new repository starts with. */
+export interface CreateOptions {
+  readonly objectFormat: ObjectFormat;
+  /** A full ref name. */
+  readonly head: ByteString;
+  /**
+   * Whether the user chose `head`. If not, the first push that creates branches sets HEAD: to `main`, else `master`, else the first branch
+   * in byte order. Default false.
+   */
+  readonly headChosen?: boolean;
+  /** When the repository expires, in milliseconds since 1970. Default: 0, which means never. */
+  readonly expiresAtMs?: number;
+  /** The creating user, if known. */
+  readonly actor?: string;
+  /** Default: the repository is empty. */
+  readonly content?: InitialContent;
+}
+
+/** The content of a repository's first generation. */
+interface InitialContent {
+  readonly refs: PackedRefTable;
+  /** They hold the whole history of the refs. */
+  readonly packs: readonly LocalPack[];
+  /** Stores what belongs to the new incarnation outside its generations. Called before the commit, and again after a lost race. */
+  readonly attach: (incarnation: PoolIncarnation, signal: AbortSignal) => Promise<void>;
+}
 
 /** Creates a repository with a new id and a new pool. */
 export async function createRepository(

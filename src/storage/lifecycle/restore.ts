@@ -2,24 +2,24 @@ import { allOrAbort, CodedError, randomHex } from "../../base/index.ts";
 import { readStoreTime } from "../../objectstore/index.ts";
 import type { LocalPack, RefStack } from "../../refs/index.ts";
 import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
+import { firstMissingArtifact, hasDamageSince } from "../artifacts/check-artifact.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
-import { readRetained } from "../collect/retained-names.ts";
 import type { ChangeDeps } from "../commit/change-repository.ts";
 import { changeRepository } from "../commit/change-repository.ts";
+import { basePastDamage } from "../commit/past-damage.ts";
 import { LfsObjects } from "../lfs/lfs-objects.ts";
 import { damageError, ifDamaged } from "../records/damage-error.ts";
 import type { Generation, Pack } from "../records/generation.ts";
-import { artifactNames } from "../records/generation-artifacts.ts";
+import { artifactNames } from "../records/generation.ts";
 import { checksumFormat, generationLimits } from "../records/generation-codec.ts";
+import { lastOfIncarnation } from "../records/incarnation-span.ts";
 import { idByteCount } from "../records/keys.ts";
+import { readRetained } from "../records/retained-names.ts";
 import { needsUpgrade } from "../records/successor.ts";
-import { firstMissingArtifact, hasDamageSince } from "../repair/check-artifact.ts";
-import { basePastDamage } from "../repair/past-damage.ts";
-import { removePastDamage } from "../repair/remove-past-damage.ts";
 import { beginIncarnation } from "./begin-incarnation.ts";
 import type { ForkOptions } from "./fork.ts";
-import { lastOfIncarnation } from "./incarnation-span.ts";
+import { removePastDamage } from "./remove-past-damage.ts";
 
 export interface RestoreOptions extends ForkOptions {
   /** How long a removed repository can be restored, in milliseconds. */

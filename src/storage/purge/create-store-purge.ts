@@ -1,15 +1,14 @@
 import { CodedError } from "../../base/index.ts";
-import { listAll, readStoreTime } from "../../objectstore/index.ts";
+import { inBatches, type ListedObject, listAll, readStoreTime } from "../../objectstore/index.ts";
 import { fetchArtifactFile } from "../artifacts/fetch-artifact.ts";
-import { inBatches } from "../collect/in-batches.ts";
 import { listPoolFiles } from "../collect/pool-files.ts";
-import { PoolMembers, type PoolMembersOptions } from "../collect/pool-members.ts";
+import { type Member, PoolMembers, type PoolMembersOptions } from "../collect/pool-members.ts";
 import type { ChangeDeps } from "../commit/change-repository.ts";
-import { firstOfIncarnation } from "../lifecycle/incarnation-span.ts";
+import { forksOfAcceptedKey, parseLfsKey } from "../lfs/lfs-keys.ts";
 import { ifDamaged } from "../records/damage-error.ts";
+import { firstOfIncarnation } from "../records/incarnation-span.ts";
 import { artifactsPrefix, endMarksPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeMarksPrefix } from "../records/keys.ts";
-import { classifyCopies } from "./lfs-copies.ts";
-import type { StorePurge, UsedPool } from "./store-purge.ts";
+import type { LfsCopies, StorePurge, UsedPool } from "./store-purge.ts";
 
 export function createStorePurge(options: PoolMembersOptions, deps: ChangeDeps): StorePurge {
   const { store } = deps;
@@ -75,4 +74,32 @@ async function survey({ path, poolId }: UsedPool, options: PoolMembersOptions, d
     throw new CodedError("conflict", message, { relativePath: path });
   }
   return { files, members, holders };
+}
+
+/** A purge deletes the copies of its own incarnations, and of those ancestors that have ended, which no other purge could reach. */
+function classifyCopies(
+  own: { readonly repoIds: ReadonlySet<string>; readonly ancestors: ReadonlySet<string> },
+  oids: readonly string[],
+  objects: readonly ListedObject[],
+  incarnations: ReadonlyMap<string, Member>,
+): LfsCopies {
+  const wanted = new Set(oids);
+  const present = new Map([...incarnations].flatMap(([repoId, member]) => ("path" in member ? [[repoId, member] as const] : [])));
+  const [found, contentKeys, markKeys, holders, strayKeys]: [string[], string[], string[], string[], string[]] = [[], [], [], [], []];
+  for (const { key } of objects) {
+    const oid = /\/(?:files\/[0-9a-f]{2}|uploads)\/([0-9a-f]{64})/.exec(key)?.[1];
+    const { repoId = "", kind } = parseLfsKey(key) ?? {};
+    if (oid === undefined || !wanted.has(oid)) continue;
+    const isMark = kind === "file" && forksOfAcceptedKey(key) !== undefined;
+    const owner = present.get(repoId);
+    const hasEnded = incarnations.get(repoId)?.state === "ended";
+    if (!isMark) found.push(oid);
+    if (own.repoIds.has(repoId) || (own.ancestors.has(repoId) && hasEnded)) (isMark ? markKeys : contentKeys).push(key);
+    else if (!isMark) {
+      const keepers = owner ? [owner] : [...present.values()].filter(({ ancestors }) => ancestors.includes(repoId));
+      for (const { path } of keepers) holders.push(path);
+      if (keepers.length === 0) strayKeys.push(key);
+    }
+  }
+  return { found, contentKeys, markKeys, holders, strayKeys };
 }

@@ -18,9 +18,9 @@ import {
   type ProtectedBranches,
   type SymbolicRefs,
 } from "../../refs/index.ts";
-import { digestOfBytes } from "../artifacts/digest-of-bytes.ts";
 import { damageError } from "./damage-error.ts";
 import type { Artifact, Generation, Pack, UnknownFields } from "./generation.ts";
+import { digestOfBytes } from "./generation.ts";
 import { type ArtifactExt, idByteCount, isId, parseArtifactName } from "./keys.ts";
 import { verifyChecksum, withChecksum } from "./record-checksum.ts";
 import { findUnknownFields } from "./unknown-fields.ts";

@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import type { ByteString } from "../../base/index.ts";
 import type { ObjectFormat, ProtectedBranches, SymbolicRefs } from "../../refs/index.ts";
 
@@ -104,4 +105,20 @@ export interface Generation {
 /** Equal for generations that differ only in their holders. Caches are keyed by it. */
 export function contentDigest({ sameAs, digest }: Pick<Generation, "sameAs" | "digest">): string {
   return sameAs ?? digest;
+}
+
+/** SHA-256 in hex, as the names of artifacts contain it. */
+export function digestOfBytes(bytes: Uint8Array): string {
+  return createHash("sha256").update(bytes).digest("hex");
+}
+
+/** The names of the packfiles in a list of packs. */
+export function artifactNames(packs: readonly Pack[]): ReadonlySet<string> {
+  return new Set(packs.map(({ pack }) => pack.name));
+}
+
+/** Everything in the pool that a generation needs. */
+export function artifactsOf({ packs, refTables, commitGraph }: Pick<Generation, "packs" | "refTables" | "commitGraph">): Artifact[] {
+  const files = packs.flatMap(({ pack, index, reverseIndex, bitmap }) => [pack, index, reverseIndex, bitmap]);
+  return [...files, ...refTables, commitGraph].filter((artifact) => artifact !== undefined);
 }

@@ -1,8 +1,8 @@
 import { allOrAbort } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
-import { firstOfIncarnation } from "../lifecycle/incarnation-span.ts";
 import type { Generation } from "./generation.ts";
 import type { GenerationReader } from "./generation-reader.ts";
+import { firstOfIncarnation } from "./incarnation-span.ts";
 import {
   encodeRepositoryPath,
   endMarksPrefix,

@@ -1,8 +1,8 @@
 import { Backoff, type Clock, CodedError, type Random, randomHex, startDeadline } from "../../base/index.ts";
 import type { ListedObject, ObjectStore } from "../../objectstore/index.ts";
 import { listAll } from "../../objectstore/index.ts";
-import { digestOfBytes } from "../artifacts/digest-of-bytes.ts";
 import { damageError } from "./damage-error.ts";
+import { digestOfBytes } from "./generation.ts";
 
 export interface RecordChainDeps {
   readonly store: ObjectStore;

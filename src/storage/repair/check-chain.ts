@@ -1,7 +1,7 @@
 import type { Generation } from "../records/generation.ts";
 import { replacesContent } from "../records/generation-reader.ts";
+import { readStoredSlot, type SlotReadDeps, type StoredSlot, slotNotWritten } from "../records/stored-slot.ts";
 import { type Findings, mergeFindings, noFindings, problem, repairable } from "./findings.ts";
-import { readStoredSlot, type SlotReadDeps, type StoredSlot, slotNotWritten } from "./stored-slot.ts";
 
 /** How many generations a check follows back. */
 const checkedGenerations = 1000;

@@ -2,8 +2,8 @@ import { CodedError } from "../../base/index.ts";
 import type { Generation } from "../records/generation.ts";
 import { encodeGeneration, newestRecordFormat } from "../records/generation-codec.ts";
 import { encodeRepositoryPath } from "../records/keys.ts";
+import { readStoredSlot, type SlotReadDeps, slotNotWritten } from "../records/stored-slot.ts";
 import { type Findings, noFindings, problem, repairable } from "./findings.ts";
-import { readStoredSlot, type SlotReadDeps, slotNotWritten } from "./stored-slot.ts";
 
 /**
  * Compares the newest generation that this node knows with its slot, which no read does: only this shows a lost newest record. Then

@@ -1,7 +1,6 @@
 import { parseJson } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
-import { findObject, listAll } from "../../objectstore/index.ts";
-import { digestOfObject } from "../lfs/digest-of-object.ts";
+import { digestOfObject, findObject, listAll } from "../../objectstore/index.ts";
 import { readInheritance } from "../lfs/inheritance.ts";
 import { contentsPrefix, forksOfAcceptedKey, lfsLocksPrefix, lfsObjectKey } from "../lfs/lfs-keys.ts";
 import { ifDamaged } from "../records/damage-error.ts";

@@ -1,17 +1,21 @@
+import { inBatches } from "../../objectstore/index.ts";
 import type { ArtifactDeps } from "../artifacts/artifacts.ts";
+import { artifactDamage } from "../artifacts/check-artifact.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import type { ChangeDeps, ChangeOptions } from "../commit/change-repository.ts";
+import { isUnreadable } from "../records/damage-error.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
-import { artifactKey, encodeRepositoryPath } from "../records/keys.ts";
-import { artifactDamage } from "./check-artifact.ts";
+import { checksumFormat } from "../records/generation-codec.ts";
+import { firstOfIncarnation } from "../records/incarnation-span.ts";
+import { artifactKey, encodeRepositoryPath, forkMarkersPrefix } from "../records/keys.ts";
+import { missingMarkers, writeMarkers } from "../records/markers.ts";
+import { readableUpTo, readStoredSlot, type SlotReadDeps } from "../records/stored-slot.ts";
+import { RepositoryScan } from "../scan/repository-scan.ts";
 import { checkChain } from "./check-chain.ts";
 import { checkKnownRecord } from "./check-known-record.ts";
 import { checkLfs } from "./check-lfs.ts";
-import { checkMarkers } from "./check-markers.ts";
 import { dropOptional } from "./drop-optional.ts";
-import { type Findings, mergeFindings, problem } from "./findings.ts";
-import { pathsToCheck } from "./paths-to-check.ts";
-import { readableUpTo, readStoredSlot, type SlotReadDeps } from "./stored-slot.ts";
+import { type Findings, mergeFindings, problem, repairable } from "./findings.ts";
 
 export interface CheckOptions {
   /** Whether to read each stored file of the newest generation in full. */
@@ -83,4 +87,44 @@ async function storedNewest(path: string, deps: SlotReadDeps, signal: AbortSigna
   return problem(
     `the newest generation, ${n}, is ${slot.state}: unless a node has a copy, copy ${slot.key} from a backup, or give it up with ${undo}`,
   );
+}
+
+/** Checks the markers that tell collectors that a live repository uses its pool. Their bodies matter only until its first record exists. */
+async function checkMarkers(newest: Generation, repair: boolean, deps: SlotReadDeps, signal: AbortSignal): Promise<Findings> {
+  const found: Findings[] = [];
+  for (const key of await missingMarkers(newest, deps, signal)) {
+    if (!repair && (await mayPredateMarker(key, newest, deps, signal))) continue;
+    const write = async () => {
+      await writeMarkers(deps.store, [key], newest.path, signal);
+      return "written again";
+    };
+    found.push(await repairable(`the marker ${key} is missing`, repair, write));
+  }
+  return mergeFindings(found);
+}
+
+/** Earlier releases wrote no second marker for a fork, so its absence is no damage there. The next collection writes it. */
+async function mayPredateMarker(key: string, newest: Generation, deps: SlotReadDeps, signal: AbortSignal): Promise<boolean> {
+  return key.startsWith(forkMarkersPrefix(newest.poolId)) && (await firstOfIncarnation(newest, deps, signal)).format < checksumFormat;
+}
+
+/**
+ * In pages, the paths of the repositories that are live or whose newest record cannot be read. Where only that record had the path, gives
+ * the digest from its key.
+ */
+async function* pathsToCheck(deps: ArtifactDeps, signal: AbortSignal): AsyncGenerator<readonly string[]> {
+  const scan = new RepositoryScan(deps);
+  for await (const page of scan.pages(signal)) {
+    const paths: string[] = [];
+    await inBatches(page, async (repository) => {
+      try {
+        const newest = await scan.newest(repository, signal);
+        if (newest?.state === "live") paths.push(newest.path);
+      } catch (error) {
+        if (!isUnreadable(error)) throw error;
+        paths.push(repository.path ?? repository.encodedPath);
+      }
+    });
+    yield paths;
+  }
 }

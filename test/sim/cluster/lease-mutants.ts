@@ -86,6 +86,6 @@ export const leaseMutants: readonly Mutant[] = [
     theme: "broken clocks",
     seed: 13,
     shows: /a write was refused on generation/,
-    edits: [edit("leases/leased-reads.ts", "this.#verify(generation, lease, signal)", "Promise.resolve()")],
+    edits: [edit("commit/leased-reads.ts", "this.#verify(generation, lease, signal)", "Promise.resolve()")],
   },
 ];

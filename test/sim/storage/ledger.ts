@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { Generation } from "../../../src/storage/index.ts";
-import { artifactsOf } from "../../../src/storage/records/generation-artifacts.ts";
+import { artifactsOf } from "../../../src/storage/records/generation.ts";
 import { decodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { artifactKey, parseArtifactName, slotOfKey } from "../../../src/storage/records/keys.ts";
 import { idOf, type Objects, parsePack, walk, zero } from "./objects.ts";

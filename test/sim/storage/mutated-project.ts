@@ -4,7 +4,7 @@ import { packageRoot } from "../../../src/base/index.ts";
 import type { Edit } from "./mutants.ts";
 
 /** What mutants edit, and the tests that import it. */
-const copied = ["src/hooks", "src/storage", "test/sim", "test/support"];
+const copied = ["src", "test/sim", "test/support"];
 
 /** Makes a copy of the project in which only those folders have files of their own; the rest are links. */
 export function copyProject(target: string): void {
@@ -12,7 +12,7 @@ export function copyProject(target: string): void {
     mkdirSync(join(target, folder));
     for (const name of readdirSync(join(packageRoot, folder))) {
       const path = join(folder, name);
-      if (copied.includes(path)) cpSync(join(packageRoot, path), join(target, path), { recursive: true });
+      if (copied.includes(folder) || copied.includes(path)) cpSync(join(packageRoot, path), join(target, path), { recursive: true });
       else symlinkSync(join(packageRoot, path), join(target, path));
     }
   }

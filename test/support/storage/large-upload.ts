@@ -4,9 +4,8 @@ import type { IncomingMessage } from "node:http";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
-import { openObjectStore } from "../../../src/objectstore/index.ts";
+import { digestOfObject, openObjectStore } from "../../../src/objectstore/index.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
-import { digestOfObject } from "../../../src/storage/index.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import { startInterceptingFront } from "../http/intercepting-front.ts";
 

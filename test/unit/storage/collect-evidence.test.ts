@@ -3,7 +3,7 @@ import { CodedError, neverAborted, systemClock, systemRandom } from "../../../sr
 import { GarbageSweep } from "../../../src/maintenance/index.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
 import { type Generation, LfsObjects, lfsObjectKey, type ProbedRepositoryStorage } from "../../../src/storage/index.ts";
-import { artifactsOf } from "../../../src/storage/records/generation-artifacts.ts";
+import { artifactsOf } from "../../../src/storage/records/generation.ts";
 import { artifactKey, encodeRepositoryPath, markersCheckedKey, slotKey } from "../../../src/storage/records/keys.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { sweepOfAllPools } from "../../support/maintenance/sweep-parts.ts";

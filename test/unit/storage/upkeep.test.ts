@@ -3,7 +3,7 @@ import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { emptyRefTable, type LocalPack } from "../../../src/refs/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
-import { artifactsOf } from "../../../src/storage/records/generation-artifacts.ts";
+import { artifactsOf } from "../../../src/storage/records/generation.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { localPack, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";

@@ -1,10 +1,10 @@
 import { CodedError, runInSlices } from "../../base/index.ts";
 import { emptyRefTable, type RefChange, RefStack } from "../../refs/index.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
-import { readableUpTo, type SlotReadDeps } from "../repair/stored-slot.ts";
-import { damageError, ifDamaged } from "./damage-error.ts";
-import type { Generation } from "./generation.ts";
-import { encodeRepositoryPath } from "./keys.ts";
+import { damageError, ifDamaged } from "../records/damage-error.ts";
+import type { Generation } from "../records/generation.ts";
+import { encodeRepositoryPath } from "../records/keys.ts";
+import { readableUpTo, type SlotReadDeps } from "../records/stored-slot.ts";
 
 /** One generation of a repository, with what its transaction did to the refs. */
 export interface HistoryEntry {

@@ -1,10 +1,10 @@
 import { CodedError } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
-import { digestOfBytes } from "../artifacts/digest-of-bytes.ts";
-import type { Generation } from "../records/generation.ts";
-import { generationLimits } from "../records/generation-codec.ts";
-import type { GenerationReader } from "../records/generation-reader.ts";
-import { encodeRepositoryPath, slotKey } from "../records/keys.ts";
+import type { Generation } from "./generation.ts";
+import { digestOfBytes } from "./generation.ts";
+import { generationLimits } from "./generation-codec.ts";
+import type { GenerationReader } from "./generation-reader.ts";
+import { encodeRepositoryPath, slotKey } from "./keys.ts";
 
 export interface SlotReadDeps {
   readonly store: ObjectStore;

@@ -1,12 +1,12 @@
 import { randomHex } from "../../base/index.ts";
-import { type ChangeDeps, type ChangeOptions, changeRepository } from "../commit/change-repository.ts";
-import { commitBlocker, type Incarnation } from "../commit/commit-blocker.ts";
+import type { RefTables } from "../artifacts/ref-tables.ts";
+import { newestToMerge } from "../artifacts/store-refs.ts";
+import { mergeAbove } from "../artifacts/table-merge.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
 import { idByteCount } from "../records/keys.ts";
 import type { Content } from "../records/successor.ts";
-import type { RefTables } from "./ref-tables.ts";
-import { newestToMerge } from "./store-refs.ts";
-import { mergeAbove } from "./table-merge.ts";
+import { type ChangeDeps, type ChangeOptions, changeRepository } from "./change-repository.ts";
+import { commitBlocker, type Incarnation } from "./commit-blocker.ts";
 
 interface Merge {
   /** The incarnation and the epoch under which the merged table was uploaded. */

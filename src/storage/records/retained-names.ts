@@ -1,12 +1,12 @@
 import { CodedError } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import { findObject } from "../../objectstore/index.ts";
-import { ifDamaged } from "../records/damage-error.ts";
-import type { Generation } from "../records/generation.ts";
-import { artifactsOf } from "../records/generation-artifacts.ts";
-import type { GenerationReader } from "../records/generation-reader.ts";
-import { encodeRepositoryPath, slotKey } from "../records/keys.ts";
-import { needsUpgrade } from "../records/successor.ts";
+import { ifDamaged } from "./damage-error.ts";
+import type { Generation } from "./generation.ts";
+import { artifactsOf } from "./generation.ts";
+import type { GenerationReader } from "./generation-reader.ts";
+import { encodeRepositoryPath, slotKey } from "./keys.ts";
+import { needsUpgrade } from "./successor.ts";
 
 export interface RetainedDeps {
   readonly store: ObjectStore;

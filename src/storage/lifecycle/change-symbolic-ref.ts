@@ -2,11 +2,11 @@ import { type ByteString, randomHex } from "../../base/index.ts";
 import { planSymbolicRef, type RefEntry, type RefStack, zeroOid } from "../../refs/index.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
-import type { ForkOptions } from "../lifecycle/fork.ts";
+import { type ChangeDeps, changeRepository } from "../commit/change-repository.ts";
 import type { Generation } from "../records/generation.ts";
 import { idByteCount } from "../records/keys.ts";
 import type { Content } from "../records/successor.ts";
-import { type ChangeDeps, changeRepository } from "./change-repository.ts";
+import type { ForkOptions } from "./fork.ts";
 
 /** Points a symbolic ref at `target`; without a target, removes it. Errors: those of `planSymbolicRef`. */
 export async function changeSymbolicRef(

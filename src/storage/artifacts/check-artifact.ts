@@ -1,9 +1,7 @@
 import type { ObjectStore } from "../../objectstore/index.ts";
-import { findObject } from "../../objectstore/index.ts";
-import { inBatches } from "../collect/in-batches.ts";
-import { digestOfObject } from "../lfs/digest-of-object.ts";
+import { digestOfObject, findObject, inBatches } from "../../objectstore/index.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
-import { artifactsOf } from "../records/generation-artifacts.ts";
+import { artifactsOf } from "../records/generation.ts";
 import { artifactKey, parseArtifactName } from "../records/keys.ts";
 
 /** The first object file of a generation that is missing from the store or has the wrong size. */

@@ -1,10 +1,10 @@
 import { noSymbolicRefs } from "../../refs/index.ts";
 import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
 import { withCommitTimeout } from "../commit/commit-timeout.ts";
+import { basePastDamage } from "../commit/past-damage.ts";
 import type { Generation } from "../records/generation.ts";
 import { fillSlot } from "../records/slot.ts";
 import { successor } from "../records/successor.ts";
-import { basePastDamage } from "./past-damage.ts";
 
 /**
  * Writes a removal after a damaged newest record. Undefined if the newest record is not damaged, or no longer. Errors: `store_unavailable`,

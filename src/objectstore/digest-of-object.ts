@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { CodedError } from "../../base/index.ts";
-import type { ObjectStore } from "../../objectstore/index.ts";
+import { CodedError } from "../base/index.ts";
+import type { ObjectStore } from "./common/object-store.ts";
 
 /** Reads an object to its end and returns its SHA-256 in hex; undefined if there is no such object. Errors: `store_unavailable`. */
 export async function digestOfObject(store: ObjectStore, key: string, signal: AbortSignal): Promise<string | undefined> {

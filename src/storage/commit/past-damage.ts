@@ -4,7 +4,7 @@ import { firstGeneration } from "../records/first-generation.ts";
 import type { Generation } from "../records/generation.ts";
 import { encodeRepositoryPath, endMarksPrefix, idByteCount } from "../records/keys.ts";
 import { findMarker } from "../records/markers.ts";
-import { readableUpTo, readStoredSlot, type SlotReadDeps } from "./stored-slot.ts";
+import { readableUpTo, readStoredSlot, type SlotReadDeps } from "../records/stored-slot.ts";
 
 /** What a restore or a removal builds on. */
 export interface Base {

@@ -1,6 +1,6 @@
 import { CodedError } from "../../base/index.ts";
-import type { Generation } from "../records/generation.ts";
-import type { GenerationReader } from "../records/generation-reader.ts";
+import type { Generation } from "./generation.ts";
+import type { GenerationReader } from "./generation-reader.ts";
 
 interface IncarnationSpanDeps {
   readonly reader: Pick<GenerationReader, "slot">;
