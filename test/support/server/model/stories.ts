@@ -1,30 +1,10 @@
-import type { Random } from "../../../../src/base/index.ts";
-import { simRandom } from "../../base/sim-random.ts";
+import { Dice as AnyDice } from "../dice.ts";
 import type { Action, Step } from "./operations.ts";
 
 const paths = ["a.git", "b.git", "c.git"];
 const branches = ["main", "topic", "trial"];
 
-class Dice {
-  readonly #random: Random;
-
-  constructor(seed: number) {
-    this.#random = simRandom(seed);
-  }
-
-  below(limit: number): number {
-    return this.#random.int(limit);
-  }
-
-  pick<T>(items: readonly T[]): T {
-    return items[this.below(items.length)] as T;
-  }
-
-  /** The actions, in half of the cases. */
-  maybe(...actions: Action[]): Action[] {
-    return this.below(2) === 0 ? actions : [];
-  }
-
+class Dice extends AnyDice {
   /** Values are few, so that content repeats and writes reuse unreachable objects. */
   write(branch: string, section = this.below(4) - 1): Action {
     return [this.pick(["push", "apiCommit"] as const), branch, section, this.below(3)];
