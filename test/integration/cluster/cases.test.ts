@@ -4,7 +4,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { neverAborted } from "../../../src/base/index.ts";
+import { neverAborted, systemClock } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { encodePkt, flushPkt } from "../../../src/git/protocol/pkt-line.ts";
 import { HeldClock } from "../../support/base/held-clock.ts";
@@ -12,7 +12,9 @@ import { readAll } from "../../support/base/read-all.ts";
 import { until } from "../../support/base/until.ts";
 import { git } from "../../support/git/stock-git.ts";
 import { reservePort } from "../../support/network/reserved-port.ts";
-import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
+import { type NodeOptions, ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
+import { workOn } from "../../support/server/step-node.ts";
+import { whenIdle } from "../../support/tasks/step-tasks.ts";
 
 /** The addresses of names that only these tests know. */
 const names = new Map<string, string>();
@@ -52,16 +54,18 @@ const urlOf = (node: ServerNode, path: string) => `http://${node.server.info.htt
 const zero = "0".repeat(40);
 
 /** Starts a node named `name` and waits until it serves. */
-async function start(name: string, flags: Record<string, string | readonly string[]> = {}, env: Record<string, string> = {}) {
-  const node = await nodes.start(name, { "node-name": name, ...flags }, { env, clock });
+async function start(name: string, flags: Record<string, string | readonly string[]> = {}, options: NodeOptions = {}) {
+  const node = await nodes.start(name, { "node-name": name, ...flags }, { clock, ...options });
   await node.server.whenReady(neverAborted);
   return node;
 }
 
+/** The timers of n2 cannot be held, because a node needs them to close. */
 async function startThree(env: Record<string, string> = {}): Promise<[ServerNode, ServerNode, ServerNode]> {
-  const n1 = await start("n1", {}, env);
+  const n1 = await start("n1", {}, { env });
   const via = { "join-addr": `http://${n1.server.info.grpc}` };
-  const three: [ServerNode, ServerNode, ServerNode] = [n1, await start("n2", via, env), await start("n3", via, env)];
+  const n2 = await start("n2", via, { env, clock: systemClock });
+  const three: [ServerNode, ServerNode, ServerNode] = [n1, n2, await start("n3", via, { env })];
   await settled(three);
   return three;
 }
@@ -117,13 +121,15 @@ test("each of two owners at once serves a push that the other one took", async (
 });
 
 test("the second owner answers a client although the first one was killed and no member has noticed yet", async () => {
-  const [n1, n2] = await startThree({ GITALY_CLUSTER_REPLICAS: "2", GITALY_CLUSTER_PROBE_INTERVAL: "60s" });
+  const [n1, n2, n3] = await startThree({ GITALY_CLUSTER_REPLICAS: "2", GITALY_CLUSTER_PROBE_INTERVAL: "60s" });
   await using before = clientOf(n1);
   const path = await pathOwnedBy(before, "n2", "n3");
   await before.repository.createRepository({ repository: repositoryAt(path) });
-  await n2.server.destroy();
-  // No timeout expires from here on, in a node or in the client.
+  // No timer fires from here on, in n1, n3 or the client. A check of n2 that is still running would see it die.
   clock.hold();
+  const running = workOn([n1.server, n3.server]);
+  await whenIdle(() => running().filter((work) => /: peer_(check|monitor)$/.test(work)));
+  await n2.server.destroy();
   await using client = new GitalyClient({ addresses: n1.server.info.grpc, connectTimeoutMs: 3_600_000 }, { clock });
   expect(await ownersOf(client, path)).toEqual(["n2", "n3"]);
   const asked: string[] = [];
