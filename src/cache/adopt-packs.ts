@@ -3,8 +3,7 @@ import { neverAborted } from "../base/index.ts";
 import type { LocalPack } from "../refs/index.ts";
 import { type Artifact, digestOfBytes, type Generation, type Pack } from "../storage/index.ts";
 import type { ArtifactCache } from "./artifact-cache.ts";
-import { artifactDigest } from "./artifact-digest.ts";
-import { digestFile } from "./digest-file.ts";
+import { artifactDigest, digestFile } from "./artifact-digest.ts";
 
 /**
  * Puts a local pack into the cache under the names that `generation` gives it. Compares the index with its digest. Of the pack, which may

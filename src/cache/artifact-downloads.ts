@@ -6,10 +6,9 @@ import { newEntry } from "./artifact-entry.ts";
 import type { ArtifactIndex } from "./artifact-index.ts";
 import type { CacheMetrics } from "./cache-metrics.ts";
 import type { CacheSpace } from "./cache-space.ts";
-import { diskFull, isDiskFull } from "./disk-full.ts";
 import { artifactPath, partialName } from "./find-artifacts.ts";
+import { diskFull, isDiskFull, statIfExists } from "./fs-errors.ts";
 import { placeFile } from "./place-file.ts";
-import { statIfExists } from "./stat-if-exists.ts";
 import type { Trash } from "./trash.ts";
 
 export interface ArtifactDownloadsOptions {

@@ -2,12 +2,11 @@ import { type Clock, Mutex } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
 import type { Artifact } from "../storage/index.ts";
 import { type MonitorDeps, TaskTracker } from "../tasks/index.ts";
-import { artifactDigest } from "./artifact-digest.ts";
+import { artifactDigest, digestFile } from "./artifact-digest.ts";
 import type { Entry } from "./artifact-entry.ts";
 import type { ArtifactIndex } from "./artifact-index.ts";
 import type { CacheMetrics } from "./cache-metrics.ts";
-import { digestFile } from "./digest-file.ts";
-import { statIfExists } from "./stat-if-exists.ts";
+import { statIfExists } from "./fs-errors.ts";
 import type { VerifiedFiles } from "./verified-files.ts";
 
 export interface ArtifactVerifierDeps extends MonitorDeps {

@@ -1,8 +1,7 @@
 import { rm, statfs, writeFile } from "node:fs/promises";
 import { makeDir } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
-import { isDiskFull } from "./disk-full.ts";
-import { errnosOf } from "./errnos.ts";
+import { errnosOf, isDiskFull } from "./fs-errors.ts";
 import type { Trash } from "./trash.ts";
 
 /** Size and free space of a file system. */

@@ -3,7 +3,7 @@ import { Mutex } from "../base/index.ts";
 import type { Artifact } from "../storage/index.ts";
 import type { ArtifactIndex } from "./artifact-index.ts";
 import type { CacheDisk } from "./cache-disk.ts";
-import { diskFull } from "./disk-full.ts";
+import { diskFull } from "./fs-errors.ts";
 import type { Trash } from "./trash.ts";
 
 export interface CacheSpaceDeps {

@@ -10,7 +10,7 @@ import { ArtifactCache } from "./artifact-cache.ts";
 import { CacheDisk, type DiskSpace } from "./cache-disk.ts";
 import { type CacheMetrics, cacheMetrics } from "./cache-metrics.ts";
 import { CachedRefTables } from "./cached-ref-tables.ts";
-import { diskFull, isDiskFull } from "./disk-full.ts";
+import { diskFull, isDiskFull } from "./fs-errors.ts";
 import { packArtifacts } from "./hydrate.ts";
 import { PersistedOnlyCopies } from "./only-copies.ts";
 import { PackLineages } from "./pack-lineages.ts";

@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { CodedError } from "../base/index.ts";
-import { errnosOf } from "./errnos.ts";
+import { errnosOf } from "./fs-errors.ts";
 import type { Fill, PinnedDir, PinnedDirs } from "./pinned-dirs.ts";
 
 export interface HeldDirOptions {

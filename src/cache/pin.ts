@@ -4,7 +4,7 @@ import { emptyRefTable, type ObjectFormat, RefStack, type SymbolicRefs } from ".
 import type { Artifact, Generation, HeldRefTable } from "../storage/index.ts";
 import type { ArtifactCache } from "./artifact-cache.ts";
 import type { CacheMetrics } from "./cache-metrics.ts";
-import { errnosOf } from "./errnos.ts";
+import { errnosOf } from "./fs-errors.ts";
 import { buildGitDir, isCompleteGitDir, type RefRange, refsKey, writePackedRefs } from "./git-dir.ts";
 import { HeldDir } from "./held-dir.ts";
 import { fillObjectDir, isCompleteObjectDir } from "./hydrate.ts";

@@ -2,7 +2,7 @@ import { mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { linkSignals, makeDir, type Random, randomHex, SingleFlight } from "../base/index.ts";
 import { type MonitorDeps, TaskTracker } from "../tasks/index.ts";
-import { diskFull, isDiskFull } from "./disk-full.ts";
+import { diskFull, isDiskFull } from "./fs-errors.ts";
 import type { Trash } from "./trash.ts";
 
 /** A derived directory, shared by all who pin it. Only `PinnedDirs` changes these fields. */

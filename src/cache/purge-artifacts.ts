@@ -2,9 +2,9 @@ import { abortable, type Clock, startDeadline } from "../base/index.ts";
 import type { ArtifactCache } from "./artifact-cache.ts";
 import type { CachedRefTables } from "./cached-ref-tables.ts";
 import { type ArtifactFile, artifactNameOf, findArtifacts, repoIdOf } from "./find-artifacts.ts";
+import { statIfExists } from "./fs-errors.ts";
 import type { PinnedDirs } from "./pinned-dirs.ts";
 import type { CachePurge } from "./repository-cache.ts";
-import { statIfExists } from "./stat-if-exists.ts";
 import type { Trash } from "./trash.ts";
 
 export interface PurgeArtifactsDeps {

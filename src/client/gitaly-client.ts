@@ -1,4 +1,5 @@
 import type { Client } from "@grpc/grpc-js";
+import type { MethodDefinition } from "@grpc/proto-loader";
 import { type Clock, CodedError, type Random, sharedAbortController, systemClock, systemRandom } from "../base/index.ts";
 import type { CommitServiceDefinition, CommitServiceHandlers } from "../proto/gen/gitaly/CommitService.ts";
 import type { OperationServiceDefinition, OperationServiceHandlers } from "../proto/gen/gitaly/OperationService.ts";
@@ -17,7 +18,32 @@ import { type CallOptions, type ClientOptions, defaultClientOptions } from "./cl
 import { Consistency } from "./consistency.ts";
 import { OwnerCache } from "./owner-cache.ts";
 import { RingWatch } from "./ring-watch.ts";
-import type { TypedService } from "./typed-service.ts";
+
+type Known<T> = { [K in keyof T as string extends K ? never : K]: T[K] };
+
+/**
+ * Derives a method's function from the handler type of grpc-js: it takes a request or a stream, and a callback or none.
+ */
+type CallOf<Method, Handle> =
+  Method extends MethodDefinition<infer Request, infer _Response, infer _RequestOut, infer Response>
+    ? Handle extends (call: infer Call, ...rest: infer Rest) => unknown
+      ? (
+          request: Call extends { request: unknown } ? Request : AsyncIterable<Request> | Request,
+          options?: CallOptions,
+        ) => Rest extends [] ? AsyncIterable<Response> : Promise<Response>
+      : never
+    : never;
+
+/**
+ * The calls of a service. A single request is a message and a single response a Promise; streams are AsyncIterables.
+ * `Definition` and `Handlers` are the generated types of the service.
+ */
+type TypedService<Definition, Handlers> = {
+  readonly [K in keyof Known<Definition> & keyof Handlers & string as CamelCaseName<K>]: CallOf<Definition[K], Handlers[K]>;
+};
+
+/** The camelCase name of a method. A leading acronym is lowercased as a whole. */
+type CamelCaseName<Name extends string> = Name extends `SSH${infer Rest}` ? `ssh${Rest}` : Uncapitalize<Name>;
 
 export interface ClientDeps {
   readonly clock: Clock;

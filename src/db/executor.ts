@@ -1,6 +1,5 @@
-import { backoffMs, type Clock, type Random, startDeadline, withJitter } from "../base/index.ts";
+import { backoffMs, type Clock, CodedError, type Random, startDeadline, withJitter } from "../base/index.ts";
 import type { DbMetrics } from "./db-metrics.ts";
-import { finalError, noPrimary, outcomeUnknown } from "./executor-errors.ts";
 import type { Attempt, PrimaryPlan, PrimaryRead, ReadPlan, WritePlan } from "./executor-plans.ts";
 import { type ErrorClass, errorClass, isClientTimeout, isMissingObject } from "./hosts/error-class.ts";
 import type { Host } from "./hosts/host.ts";
@@ -362,4 +361,30 @@ export class Executor {
     if (kind === "connect_failed" || kind === "config" || isClientTimeout(error)) this.#deps.monitor.reportFailure(host, kind);
     return kind;
   }
+}
+
+/** No server is the primary. `reason` says why. */
+function noPrimary(reason: string): CodedError {
+  return new CodedError("database_unavailable", "no database server accepts writes", { reason }, { retryAfterMs: 1000 });
+}
+
+/** The error for the caller when no further server is tried and nothing was written. */
+function finalError(host: Host | undefined, kind: ErrorClass, cause: unknown): unknown {
+  if (CodedError.is(cause)) return cause;
+  const fields = { host: host?.name };
+  if (kind === "misroute") return unavailable("the database server does not accept writes", fields, cause, 1000);
+  // The driver found the connection closed before it sent anything.
+  if (kind === "connect_failed") return unavailable("the database server cannot be reached", fields, cause, 1000);
+  if (kind === "slow") return unavailable("the database server timed out", fields, cause);
+  return unavailable("the connection to the database server was lost", fields, cause);
+}
+
+function unavailable(message: string, fields: { host: string | undefined }, cause: unknown, retryAfterMs?: number): CodedError {
+  return new CodedError("database_unavailable", message, fields, { cause, ...(retryAfterMs === undefined ? {} : { retryAfterMs }) });
+}
+
+/** The error for a statement that may have been applied. */
+function outcomeUnknown(host: Host | undefined, cause: unknown): CodedError {
+  const message = "the connection was lost while a statement ran; it may have been applied";
+  return new CodedError("outcome_unknown", message, { host: host?.name }, { cause });
 }

@@ -19,6 +19,7 @@ import type {
   TransactionOptions,
 } from "./options.ts";
 import { type OptionsAndWork, optionsAndWork } from "./options-and-work.ts";
+import { PrimaryGate } from "./overload/primary-gate.ts";
 import { RetryBudget } from "./overload/retry-budget.ts";
 import { PinnedConnection } from "./pinned-connection.ts";
 import { ClientBackend, type ClientBackendOptions } from "./pool/client-backend.ts";
@@ -26,7 +27,6 @@ import { Pins } from "./pool/pins.ts";
 import { PoolClient, submitAlone } from "./pool/pool-client.ts";
 import { isSubmittable, type Submittable } from "./pool/submittable.ts";
 import type { Position } from "./position/position.ts";
-import { primaryGateOf } from "./primary-gate-of.ts";
 import { queryFrom } from "./query-arguments.ts";
 import { type ReadOnlyKnown, Router } from "./router.ts";
 import { closedError, RunningCalls } from "./running-calls.ts";
@@ -389,4 +389,17 @@ export class LoadBalancer implements AsyncDisposable {
   #within<T>(change: Partial<Frame>, fn: () => Promise<T>): Promise<T> {
     return this.#frames.run({ ...this.#frames.current, ...change }, fn);
   }
+}
+
+/** Undefined if no server but the primary serves reads. */
+function primaryGateOf(
+  options: LoadBalancerOptions,
+  { shed }: DbMetrics,
+  deps: LoadBalancerDeps & { readonly monitor: HostMonitor; readonly discovery: object | undefined },
+): PrimaryGate | undefined {
+  const { servers, hosts } = deps.monitor;
+  if (!deps.discovery && servers.filter(({ listed }) => listed.reads !== "never").length < 2) return undefined;
+  const { poolSize, queueTimeoutMs, maxQueuedPerServer, overload } = options;
+  const strained = () => (hosts.snapshot.primary?.host.outstanding ?? 0) > poolSize;
+  return new PrimaryGate({ ...overload, poolSize, queueTimeoutMs, maxQueuedPerServer }, { ...deps, shed, strained });
 }

@@ -8,8 +8,7 @@ import type { Host, Lease } from "./hosts/host.ts";
 import type { ReplicaState } from "./hosts/host-list.ts";
 import type { ConnectionUse, QueryResult, SqlQuery } from "./hosts/query.ts";
 import type { QueryOptions, TransactionOptions } from "./options.ts";
-import { heldHost } from "./overload/held-host.ts";
-import type { Permit } from "./overload/permit.ts";
+import { Permit } from "./overload/permit.ts";
 import { type Frame, Frames, type Session } from "./session.ts";
 import type { Sticking } from "./sticking/sticking.ts";
 import type { SwitchValues } from "./switches.ts";
@@ -288,4 +287,34 @@ function readsOnly(analysis: Analysis, { hint }: QueryOptions): boolean {
     throw new CodedError("invalid_argument", 'a statement that writes has the hint "read"', { reasons: analysis.reasons });
   }
   return analysis.kind === "read" || (hint === "read" && analysis.kind === "ambiguous");
+}
+
+/** A host for work that keeps its connection. The permit is released together with the connection. */
+function heldHost(host: Host, permit: Permit): Pick<Host, "acquire" | "name" | "role"> {
+  return {
+    name: host.name,
+    role: host.role,
+    acquire: async (signal) => {
+      const lease = await host.acquire(signal);
+      let held: Permit = permit.retain();
+      return {
+        query: lease.query,
+        driver: lease.driver,
+        get transactionStatus(): Lease["transactionStatus"] {
+          return lease.transactionStatus;
+        },
+        discard: lease.discard,
+        reset: lease.reset,
+        park: () => {
+          lease.park();
+          held[Symbol.dispose]();
+          held = Permit.none;
+        },
+        [Symbol.dispose]: () => {
+          lease[Symbol.dispose]();
+          held[Symbol.dispose]();
+        },
+      };
+    },
+  };
 }

@@ -10,7 +10,7 @@ import {
 } from "../base/index.ts";
 import { type Logger, type Metrics, noMetrics, silentLogger } from "../observability/index.ts";
 import { bytesToIp, checkPort } from "./address.ts";
-import { checkOptionTypes } from "./check-options.ts";
+import { checkBytes, typeName } from "./check-bytes.ts";
 import { checkTuning } from "./check-tuning.ts";
 import { type ClusterGuard, openClusterGuard } from "./cluster-guard.ts";
 import type { Envelope } from "./codec/envelope.ts";
@@ -24,6 +24,14 @@ import type { TransportFactory } from "./transport.ts";
 import { bindUdpTcp } from "./udp-tcp-transport.ts";
 import { versionVector } from "./versions.ts";
 import { checkMeta, checkName } from "./wire-checks.ts";
+
+type OptionOf<T> = { [K in keyof MemberOptions]-?: NonNullable<MemberOptions[K]> extends T ? K : never }[keyof MemberOptions];
+
+const strings: readonly OptionOf<string>[] = ["name", "bindHost", "advertiseHost", "label", "preset"];
+const booleans: readonly OptionOf<boolean>[] = [
+  ...(["streamProbes", "crashProof", "compress"] as const),
+  ...(["acceptUnlabelled", "verifyIncoming", "verifyOutgoing"] as const),
+];
 
 /** Collaborators of a member. Each is optional. */
 export interface MemberDeps {
@@ -105,4 +113,20 @@ function envelopeOf(options: MemberOptions): Envelope {
       return ring.list();
     },
   };
+}
+
+/** Errors: `invalid_argument` for an option of another type than it is declared with, which callers in plain JavaScript can pass. */
+function checkOptionTypes(options: MemberOptions): void {
+  for (const option of strings) checkType(options, option, "string");
+  for (const option of booleans) checkType(options, option, "boolean");
+  if (options.meta !== undefined) checkBytes("meta", options.meta);
+  const { bindPort } = options;
+  if (Number.isInteger(bindPort) && bindPort >= 0 && bindPort <= 65_535) return;
+  throw new CodedError("invalid_argument", "bindPort must be a whole number from 0 to 65535", { bindPort });
+}
+
+function checkType(options: MemberOptions, option: keyof MemberOptions, wanted: "string" | "boolean"): void {
+  const value: unknown = options[option];
+  if (value === undefined || typeof value === wanted) return;
+  throw new CodedError("invalid_argument", "a gossip option has the wrong type", { option, wanted, given: typeName(value) });
 }

@@ -1,21 +1,22 @@
-import { CodedError, ipToBytes, linkSignals, sharedAbortController, startDeadline } from "../base/index.ts";
+import { type Clock, CodedError, ipToBytes, linkSignals, type Random, sharedAbortController, startDeadline } from "../base/index.ts";
+import type { Logger, Metrics } from "../observability/index.ts";
 import { Acks } from "./acks.ts";
 import { bytesToIp, checkPort, type GossipAddress } from "./address.ts";
 import { Awareness } from "./awareness.ts";
 import { BroadcastQueue, retransmitLimit } from "./broadcast-queue.ts";
 import { checkBytes } from "./check-bytes.ts";
-import type { ClaimedNode } from "./cluster-guard.ts";
+import type { ClaimedNode, ClusterGuard } from "./cluster-guard.ts";
+import type { Envelope } from "./codec/envelope.ts";
 import type { PacketMessage, Source } from "./codec/message.ts";
 import { encodePacketMessage } from "./codec/packet-message.ts";
 import { DirectMessages } from "./direct-messages.ts";
 import { DirectPings } from "./direct-pings.ts";
 import { EventHub } from "./event-hub.ts";
-import type { GossipMemberDeps, GossipMemberOptions } from "./gossip-member-options.ts";
 import { type GossipMetrics, gossipMetrics } from "./gossip-metrics.ts";
 import { GossipRounds } from "./gossip-rounds.ts";
 import { HookCalls } from "./hook-calls.ts";
+import type { MemberHooks } from "./hooks.ts";
 import { Joiner } from "./joiner.ts";
-import { logRejoinAttempts } from "./log-rejoin-attempts.ts";
 import type { LocalMember, PeerView, PingOptions, SendOptions } from "./member.ts";
 import type { MemberEvent, MemberRecord } from "./member-event.ts";
 import type { NodeRecord } from "./node-record.ts";
@@ -23,17 +24,40 @@ import type { GossipTuning } from "./options.ts";
 import { PacketDispatch } from "./packet-dispatch.ts";
 import { PacketIo } from "./packet-io.ts";
 import { PathWarnings } from "./path-warnings.ts";
+import { runPushPullRounds } from "./periodic.ts";
 import { ProbeHelper } from "./probe-helper.ts";
 import { Prober } from "./prober.ts";
 import { PushPull, type PushPullOptions } from "./push-pull.ts";
-import { runPushPullRounds } from "./push-pull-rounds.ts";
-import { Rejoiner } from "./rejoin.ts";
+import { logRejoinAttempts, Rejoiner } from "./rejoin.ts";
 import { MembershipState } from "./state.ts";
 import { StateRunner } from "./state-runner.ts";
 import { Strangers } from "./strangers.ts";
 import { SuspicionTimers } from "./suspicion-timers.ts";
-import type { GossipStream } from "./transport.ts";
+import type { GossipStream, Transport } from "./transport.ts";
 import { checkMeta, maxMetaBytes } from "./wire-checks.ts";
+
+interface GossipMemberOptions {
+  readonly name: string;
+  readonly address: Uint8Array;
+  readonly port: number;
+  readonly meta: Uint8Array;
+  readonly envelope: Envelope;
+  /** Minimum, maximum and current protocol version, then the same of the delegate protocol. */
+  readonly versions: Uint8Array;
+  readonly tuning: GossipTuning;
+}
+
+interface GossipMemberDeps {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly metrics: Metrics;
+  readonly transport: Transport;
+  readonly guard: ClusterGuard;
+  readonly hooks: MemberHooks;
+  /** Returns false for IP addresses whose traffic is dropped. */
+  readonly isAllowed: (host: string) => boolean;
+}
 
 const maxQueueEntries = 4096;
 /** Longest time that {@link GossipMember.close} waits for the leave. */

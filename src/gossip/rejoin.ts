@@ -1,6 +1,8 @@
 import { backoffMs, type Clock, CodedError, type Random, withJitter } from "../base/index.ts";
+import type { Logger } from "../observability/index.ts";
 import { bytesToIp, formatAddress, type GossipAddress } from "./address.ts";
 import type { PushNodeState } from "./codec/message.ts";
+import { LimitedWarnings } from "./limited-warnings.ts";
 import type { NodeRecord } from "./node-record.ts";
 import { runPeriodically } from "./periodic.ts";
 
@@ -141,4 +143,15 @@ export class Rejoiner {
 
 function isAt(a: GossipAddress, b: GossipAddress): boolean {
   return a.host === b.host && a.port === b.port;
+}
+
+/** Logs the outcome of each attempt to reach a lost peer. Failures are routine, unless another cluster responds. */
+export function logRejoinAttempts(deps: { readonly clock: Clock; readonly logger: Logger }): RejoinDeps["onAttempt"] {
+  const refusals = new LimitedWarnings(deps);
+  return (to, error) => {
+    const fields = { address: formatAddress(to), error };
+    if (error === undefined) deps.logger.info("reached a lost gossip peer", fields);
+    else if (CodedError.is(error, "cluster_mismatch")) refusals.warn(error.message, fields);
+    else deps.logger.debug("a lost gossip peer does not respond", fields);
+  };
 }

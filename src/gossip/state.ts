@@ -1,5 +1,4 @@
 import { bytesToIp, compareAddresses, formatAddress } from "./address.ts";
-import { AnswerLimits } from "./answer-limits.ts";
 import { after, aliveOf, beats, isGone, isOldNews, sameClaim, updateReason } from "./claims.ts";
 import type { ClaimedNode } from "./cluster-guard.ts";
 import type { AliveMessage, DeadMessage, NodeState, PushNodeState, SuspectMessage } from "./codec/message.ts";
@@ -10,6 +9,26 @@ import type { Claim, Effect, StateEvent } from "./state-event.ts";
 import { suspicionBounds } from "./suspicion.ts";
 import { Suspicions } from "./suspicions.ts";
 import { checkAccusation, checkIncarnation, checkNode, normalVersions } from "./wire-checks.ts";
+
+/** Shortest time between two answers to stale claims about the same node. */
+const intervalMs = 500;
+
+/** Limits how often a member answers stale claims, because such an answer can be provoked with a forged address. */
+class AnswerLimits {
+  readonly #answeredAtMs = new Map<string, number>();
+
+  /** Whether a claim about `node` may be answered now. If so, the answer is counted. */
+  allow(node: string, nowMs: number): boolean {
+    const before = this.#answeredAtMs.get(node);
+    if (before !== undefined && nowMs - before < intervalMs) return false;
+    this.#answeredAtMs.set(node, nowMs);
+    return true;
+  }
+
+  forget(node: string): void {
+    this.#answeredAtMs.delete(node);
+  }
+}
 
 export interface StateOptions {
   readonly name: string;

@@ -21,9 +21,8 @@ import {
   readPointer,
   readUnlock,
 } from "./messages.ts";
-import { copyObject, missingObjects, storeObject } from "./store-writer.ts";
+import { copyObject, damagedObject, missingObjects, storeObject, verifiedContent } from "./store-writer.ts";
 import { UploadSpool } from "./upload-spool.ts";
-import { damagedObject, verifiedContent } from "./verified-content.ts";
 
 export interface LfsOptions {
   /** Where uploads through the node are spooled until the store has them. */

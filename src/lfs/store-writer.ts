@@ -1,9 +1,9 @@
+import { createHash } from "node:crypto";
 import { unlink } from "node:fs/promises";
 import { CodedError } from "../base/index.ts";
 import type { LfsStore } from "./lfs-store.ts";
 import type { Pointer } from "./messages.ts";
 import type { UploadSpool } from "./upload-spool.ts";
-import { damagedObject } from "./verified-content.ts";
 
 /** Lookups that run at once. Each is a request to the store. */
 const maxConcurrentLookups = 16;
@@ -45,4 +45,28 @@ export async function copyObject(spool: UploadSpool, source: LfsStore, target: L
   await storeObject(spool, target, { oid, size: stream.sizeBytes }, stream.body, signal).catch((error: unknown) => {
     throw CodedError.is(error, "invalid_argument") ? damagedObject(oid) : error;
   });
+}
+
+/**
+ * Streams the whole content of an LFS object. Withholds the last chunk until the digest matches, so that a damaged object never arrives
+ * complete.
+ */
+export async function* verifiedContent(body: AsyncIterable<Uint8Array>, oid: string, sizeBytes: number): AsyncGenerator<Uint8Array> {
+  const hash = createHash("sha256");
+  let received = 0;
+  for await (const chunk of body) {
+    hash.update(chunk);
+    received += chunk.length;
+    if (received === sizeBytes && hash.copy().digest("hex") !== oid) throw damagedObject(oid);
+    yield chunk;
+  }
+}
+
+/** The error for an LFS object whose stored content does not match its id. */
+export function damagedObject(oid: string): CodedError {
+  return new CodedError(
+    "corrupt",
+    "the server's copy of this LFS object is damaged; an operator must replace it, see gitaly repo fsck --content",
+    { oid },
+  );
 }

@@ -3,6 +3,15 @@ import type { MemberInfo, MemberView } from "./member-view.ts";
 import { ownersOf } from "./owners-of.ts";
 import type { ReadSpread } from "./read-spread.ts";
 
+/** A call's overrides of the repository's own placement. */
+interface CallPlacementOptions {
+  readonly kind: "read" | "write";
+  /** Number of owners. */
+  readonly replicas?: number | undefined;
+  /** The caller's zone. Applies only to reads: writes are faster if they all go to one node. */
+  readonly zone?: string | undefined;
+}
+
 /** The properties of a call that routing depends on. */
 export interface Intent {
   readonly kind: "read" | "write";
@@ -89,4 +98,10 @@ const minListedOwners = 16;
 function mayRedirect({ kind, aware, hops, knownOwners }: Intent, owners: number, isHot: boolean): boolean {
   if (kind !== "read" || !aware || hops > 0) return false;
   return knownOwners === undefined ? isHot : knownOwners < Math.min(owners, minListedOwners);
+}
+
+/** The effective placement of a repository for one call. A zone pinned by the operator is not overridden. */
+export function callPlacement(placement: Placement, { kind, replicas, zone = "" }: CallPlacementOptions): Placement {
+  const zoned = kind === "read" && zone !== "" && !placement.pinned ? { ...placement, zone } : placement;
+  return replicas === undefined ? zoned : { ...zoned, replicas, hotReplicas: 0 };
 }

@@ -1,6 +1,5 @@
-export { callPlacement } from "./call-placement.ts";
 export type { Decision, Intent, RoutingOptions } from "./decide.ts";
-export { decide } from "./decide.ts";
+export { callPlacement, decide } from "./decide.ts";
 export { explainOwners } from "./explain-owners.ts";
 export { gainedOwners, ringWith, ringWithout } from "./future-ring.ts";
 export {

@@ -1,14 +1,24 @@
 import { rmSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
-import { type Clock, CodedError, ProcessKeepAlive, type Random, splitHostPort, systemClock, systemRandom } from "../base/index.ts";
+import { getHeapStatistics } from "node:v8";
+import {
+  type Clock,
+  CodedError,
+  MemoryBudget,
+  ProcessKeepAlive,
+  type Random,
+  splitHostPort,
+  systemClock,
+  systemRandom,
+} from "../base/index.ts";
 import { joinTargets, MemberViews, NodeStatus, readPersistedPorts, reservedPorts } from "../cluster/index.ts";
 import type { Config } from "../config/index.ts";
 import { createGit } from "../git/index.ts";
 import { bindUdpTcp } from "../gossip/index.ts";
 import { NodeTls } from "../network/index.ts";
 import { openObjectStore } from "../objectstore/index.ts";
-import { createLogger, createMetrics, type Logger, type MetricsRegistry, openTracer } from "../observability/index.ts";
+import { createLogger, createMetrics, type Logger, type Metrics, type MetricsRegistry, openTracer } from "../observability/index.ts";
 import { FileAuditLog } from "../policy/audit/index.ts";
 import { secretForms } from "../policy/auth/index.ts";
 import { TaskMonitor } from "../tasks/index.ts";
@@ -22,7 +32,6 @@ import type { GitalyServer } from "./gitaly-server.ts";
 import { findGrpcPort, Listeners, wantedAddress } from "./listeners/listeners.ts";
 import { notReadyReason } from "./node-facts.ts";
 import type { NodeParts } from "./node-parts.ts";
-import { openMemoryBudget } from "./open-memory-budget.ts";
 import { openServices } from "./open-services.ts";
 import { forkNode } from "./processes/node-process.ts";
 import { childProcessConfig, firstProcessConfig } from "./processes/process-config.ts";
@@ -204,4 +213,14 @@ function openLog(config: Config): Logger {
   } catch (error) {
     throw new CodedError("bad_config", "the log directory cannot be written to", { key: "logging.dir", dir }, { cause: error });
   }
+}
+
+/** The budget of a process for buffered requests: half of its heap limit. Caches and responses need the rest. */
+function openMemoryBudget(metrics: Metrics): MemoryBudget {
+  const budget = new MemoryBudget(Math.floor(getHeapStatistics().heap_size_limit / 2));
+  metrics.gauge("gitaly_request_memory_bytes", "Estimated memory that large buffered requests hold", [], (gauge) =>
+    gauge.set(budget.usedBytes),
+  );
+  metrics.gauge("gitaly_request_memory_limit_bytes", "Memory budget for buffered requests", [], (gauge) => gauge.set(budget.capacityBytes));
+  return budget;
 }

@@ -1,5 +1,9 @@
-import { hostPort } from "../base/index.ts";
+import { isIP } from "node:net";
+import { CodedError, hostPort, systemClock } from "../base/index.ts";
 import { type Config, isLoopback, type ListenAddress } from "../config/index.ts";
+import { certificateExpiry, loadCertificateFiles, parseCertificates } from "../network/index.ts";
+import { readPasswords } from "../policy/auth/index.ts";
+import { OwnHost } from "./listeners/own-host.ts";
 
 /** Describes who can do what through one kind of listener. */
 interface Access {
@@ -55,4 +59,63 @@ function grpcRisk({ token, transitioning }: Config["auth"]): string {
   if (token === undefined) return "";
   if (transitioning) return ", because auth.transitioning lets callers in without auth.token";
   return "; whoever can read the traffic sees it all and can replay a caller's token for 30 seconds, so keep listen_addr on loopback and use tls_listen_addr";
+}
+
+/** Describes who can read and write over HTTP. Errors: `bad_config` if the password file cannot be read or has invalid lines. */
+export async function describeHttpAccess({ http, httpAccess }: Config): Promise<string> {
+  const { auth, tokenKeys } = httpAccess;
+  if (auth === undefined) return `git over HTTP on ${describePrincipals(http, undefined)} may read and write every repository`;
+  const tokens = tokenKeys.length > 0 ? ", whoever has a token only its repository" : "";
+  const risk = isLoopback(http.host)
+    ? ""
+    : "; passwords are sent in plaintext, so keep http_addr on loopback and use https_addr, or use a proxy with TLS";
+  if (auth.method === "token") {
+    const advice = 'this secret also opens gRPC, so give people tokens or http.auth = "basic" instead';
+    return `git over HTTP on ${describePrincipals(http, "knows auth.token")} may read and write every repository${tokens}; ${advice}${risk}`;
+  }
+  const principals =
+    auth.method === "basic" ? `${await usersOf(auth.passwordFile)} may read and write every repository` : describeWebhook(auth);
+  return `git over HTTP on ${hostPort(http.host, http.port)}: ${principals}${tokens}${risk}`;
+}
+
+async function usersOf(passwordFile: string): Promise<string> {
+  const { hashes, badLines } = await readPasswords(passwordFile);
+  if (badLines.length > 0) {
+    const lines = badLines.slice(0, 10).join(", ");
+    throw new CodedError("bad_config", `${passwordFile}: line ${lines} lets nobody in; make it with htpasswd -B`);
+  }
+  return `${hashes.size} ${hashes.size === 1 ? "user" : "users"} of ${passwordFile}`;
+}
+
+function describeWebhook({ url, secret }: { readonly url: string; readonly secret: string | undefined }): string {
+  const { protocol, hostname, origin } = new URL(url);
+  const isPlaintext = protocol === "http:" && !isLoopback(hostname.replace(/^\[|\]$/g, ""));
+  const risks = [
+    ...(isPlaintext ? ["gets passwords without TLS"] : []),
+    ...(secret === undefined ? ["cannot tell the node from others without http.webhook_secret"] : []),
+  ];
+  return `the webhook at ${origin} decides who may read and write${risks.length > 0 ? ` (it ${risks.join(", and ")})` : ""}`;
+}
+
+/**
+ * Describes the names and expiry of the node's certificate. Errors: `bad_config` if a file cannot be used, or if the certificate has
+ * expired or does not cover the advertised host.
+ */
+export async function describeTls({ tls, grpcOverTls, https, advertiseHost }: Config): Promise<string> {
+  const { cert } = await loadCertificateFiles(tls);
+  if (cert === undefined) return "no certificate of its own";
+  const [own] = parseCertificates(cert);
+  const names = own.subjectAltName?.replaceAll(/(DNS|IP Address):/g, "") ?? "nobody";
+  const { expiresAtMs, expiresSoon, text } = certificateExpiry(cert, systemClock.now());
+  if (expiresAtMs <= systemClock.now()) throw new CodedError("bad_config", `${tls.certificatePath} ${text}`);
+  for (const listener of [grpcOverTls, https]) {
+    if (!listener) continue;
+    const host = advertiseHost ?? new OwnHost(undefined).hostFor(listener.host, undefined);
+    if (isIP(host) === 0 ? own.checkHost(host) : own.checkIP(host)) continue;
+    throw new CodedError(
+      "bad_config",
+      `${tls.certificatePath} is for ${names}, and clients are sent to ${host}; set advertise_host to a name in the certificate`,
+    );
+  }
+  return `${tls.certificatePath} is for ${names} and ${text}${expiresSoon ? "; it is time for a new one" : ""}`;
 }

@@ -1,21 +1,29 @@
+import { hostname } from "node:os";
 import { join } from "node:path";
-import { CodedError, defaultPlacement } from "../base/index.ts";
+import { openSink, type Sink } from "../backup/index.ts";
+import { type Clock, CodedError, defaultPlacement, type Random } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
 import { defaultGitOptions } from "../git/index.ts";
 import { type DrainProgress, nodeStarting, type ServicesDeps } from "../grpc/services/index.ts";
 import type { LfsService } from "../lfs/index.ts";
-import { type HttpAccess, RepositoryTokens } from "../policy/auth/index.ts";
+import { createMetrics, type Logger } from "../observability/index.ts";
+import { HttpAccess, type HttpAccessDeps, postJson, RepositoryTokens } from "../policy/auth/index.ts";
 import { CallLimits } from "../policy/limits/index.ts";
 import { createGitSessions, createSmartHttp } from "../repository/index.ts";
-import { disposeAsync } from "./close-stack.ts";
+import { type CloseStack, disposeAsync } from "./close-stack.ts";
 import { DiskWatch, disksOf } from "./disk-watch.ts";
-import { openHttpAccess } from "./listeners/http-access.ts";
 import { drainProgress, type ListenerFacts, nodeFacts } from "./node-facts.ts";
 import type { NodeMode, NodePresence } from "./node-mode.ts";
 import type { NodeParts } from "./node-parts.ts";
-import { openBackupSink } from "./open-backup-sink.ts";
 import { lfsObjectFinder } from "./open-lfs.ts";
 import { storageClient } from "./storage-client.ts";
+
+interface BackupSinkDeps {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly closing: CloseStack;
+}
 
 /** What the handlers of both listeners use. */
 export interface NodeServices extends ServicesDeps {
@@ -99,4 +107,28 @@ function refuseWhileStarting(): never {
 
 function refuseTokens(): never {
   throw new CodedError("failed_precondition", "repository tokens are not available in standalone mode");
+}
+
+/** Opens the access control of the HTTP listener. Errors: `bad_config` if the password file cannot be read. */
+export function openHttpAccess(config: Config, deps: Omit<HttpAccessDeps, "post">): Promise<HttpAccess> {
+  const { http, https, advertiseHost, advertiseHttp, httpAccess, auth } = config;
+  const { clock, random, logger, tokens } = deps;
+  const advertised = [https?.host, advertiseHost, advertiseHttp && new URL(advertiseHttp).hostname].filter((name) => name !== undefined);
+  const names = [hostname(), http.host, ...advertised, ...httpAccess.names];
+  const relayKeys = [...(auth.token === undefined ? [] : [auth.token]), ...httpAccess.tokenKeys];
+  return HttpAccess.open({ names, auth: httpAccess.auth, relayKeys }, { clock, random, logger, tokens, post: postJson });
+}
+
+/** Opens the sink of server-side backups, or returns why the URL is unusable: the node serves without one. */
+async function openBackupSink(url: string | undefined, tempDir: string, deps: BackupSinkDeps): Promise<Sink | CodedError | undefined> {
+  if (url === undefined) return undefined;
+  const { clock, random, logger, closing } = deps;
+  try {
+    // The node's store metrics and their alerts are about the repositories' store alone.
+    return closing.use("backup sink", await openSink(url, tempDir, { clock, random, logger, metrics: createMetrics() }), disposeAsync);
+  } catch (error) {
+    if (!CodedError.is(error, "bad_config")) throw error;
+    logger.warn("server-side backups are off, because backup.go_cloud_url is unusable", { error });
+    return error;
+  }
 }

@@ -13,9 +13,7 @@ import { checkMembership } from "./check-membership.ts";
 import { problemWithStorage } from "./check-storages.ts";
 import { defaultDataDir } from "./data-dir/choose-data-dir.ts";
 import { withoutUserInfo } from "./database/open-database.ts";
-import { describeAccess } from "./describe-access.ts";
-import { describeHttpAccess } from "./describe-http-access.ts";
-import { describeTls } from "./describe-tls.ts";
+import { describeAccess, describeHttpAccess, describeTls } from "./describe-access.ts";
 
 /** The result of one check. */
 export interface CheckResult {

@@ -21,8 +21,7 @@ import { addChecksums } from "./collect/add-checksums.ts";
 import type { LostRecordsDeps } from "./collect/check-not-lost.ts";
 import type { CollectOptions, CollectResult, SweepResult } from "./collect/collect-pool.ts";
 import type { CollectRequest } from "./collect/pool-members.ts";
-import { recentArtifacts } from "./collect/recent-artifacts.ts";
-import { StoreCollector } from "./collect/store-collector.ts";
+import { recentArtifacts, StoreCollector } from "./collect/store-collector.ts";
 import type { ChangeDeps } from "./commit/change-repository.ts";
 import { storageMetrics } from "./commit/group-commit.ts";
 import { type LeasedGeneration, LeasedReads } from "./commit/leased-reads.ts";
@@ -47,8 +46,8 @@ import {
 } from "./lifecycle/lifecycle.ts";
 import { removePastDamage } from "./lifecycle/remove-past-damage.ts";
 import { type RestoreRequest, restoreRepository } from "./lifecycle/restore.ts";
-import { createStorePurge } from "./purge/create-store-purge.ts";
 import type { StorePurge } from "./purge/store-purge.ts";
+import { createStorePurge } from "./purge/store-purge.ts";
 import { ifDamaged } from "./records/damage-error.ts";
 import type { Artifact, Generation } from "./records/generation.ts";
 import { checksumFormat, encodeGeneration, leaseFormat, newestRecordFormat } from "./records/generation-codec.ts";
@@ -57,7 +56,7 @@ import { poolsPrefix } from "./records/keys.ts";
 import type { RecordEncoder, SlotDeps } from "./records/slot.ts";
 import { createStoreRepair, type StoreRepair } from "./repair/store-repair.ts";
 import type { HeldRefTable, RepositoryStorage, StorageHousekeeping } from "./repository-storage.ts";
-import { listPaths } from "./scan/list-paths.ts";
+import { listPaths } from "./scan/repository-scan.ts";
 
 /** Limits and timeouts of a repository storage. */
 export interface RepositoryStorageOptions

@@ -11,8 +11,8 @@ import { Negotiation, RequestSplitter, readArchiveRequest } from "../../src/git/
 import { encodePkt } from "../../src/git/protocol/pkt-line.ts";
 import { RequestStream, UnaryRequest } from "../../src/grpc/server/requests.ts";
 import { frameOf } from "../../src/grpc/server/wire/message-reader.ts";
-import { readTreePageToken, writeTreePageToken } from "../../src/grpc/services/commit/tree-page-token.ts";
-import { pageTokenName } from "../../src/grpc/services/ref/page-token.ts";
+import { readTreePageToken, writeTreePageToken } from "../../src/grpc/services/commit/get-tree-entries.ts";
+import { pageTokenName } from "../../src/grpc/services/ref/ref-page.ts";
 import { requestReader, serviceDefinitions } from "../../src/proto/index.ts";
 import { simRandom } from "../support/base/sim-random.ts";
 import { ByteMutator } from "../support/project/byte-mutator.ts";

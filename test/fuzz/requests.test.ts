@@ -5,7 +5,7 @@ import { lsRefs } from "../../src/git/fetch/ls-refs.ts";
 import type { RepositoryView } from "../../src/git/index.ts";
 import { encodePkt, PktReader } from "../../src/git/protocol/pkt-line.ts";
 import { parseCommit } from "../../src/grpc/services/commit/parse-commit.ts";
-import { pageToken, pageTokenName } from "../../src/grpc/services/ref/page-token.ts";
+import { pageToken, pageTokenName } from "../../src/grpc/services/ref/ref-page.ts";
 import { ownerUrl, parseRepositoryUrl } from "../../src/http/server/repository-url.ts";
 import { compileRefPattern } from "../../src/operations/read/refs/ref-pattern.ts";
 import { resolveRevision } from "../../src/refs/index.ts";

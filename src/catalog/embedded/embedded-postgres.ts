@@ -1,10 +1,12 @@
-import { mkdir, realpath } from "node:fs/promises";
+import { mkdir, readdir, readFile, realpath, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import pg from "pg";
 import {
   type Clock,
   CodedError,
   neverAborted,
   type Random,
+  randomHex,
   sharedAbortController,
   startDeadline,
   systemClock,
@@ -12,11 +14,11 @@ import {
 } from "../../base/index.ts";
 import { type Logger, silentLogger } from "../../observability/index.ts";
 import { type MonitorDeps, PeriodicTask } from "../../tasks/index.ts";
-import { attach, countUsers, detach } from "./attachments.ts";
 import { locateBinaries } from "./binaries.ts";
 import { databaseUser, readPassword } from "./data-directory.ts";
 import { type Layout, layoutOf } from "./layout.ts";
 import { ensureRunning, type PostmasterDeps, runningPort, stopServer } from "./postmaster.ts";
+import { processInfo } from "./process-info.ts";
 import { createRunner, type RunAs } from "./runner.ts";
 
 export interface EmbeddedPostgresOptions {
@@ -193,4 +195,31 @@ async function underLock<T>(port: number, password: string, clock: Clock, work: 
 
 function aborted(signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => signal.addEventListener("abort", () => resolve(), { once: true }));
+}
+
+/** Writes a note that this process uses the server. Returns the note's file name. */
+async function attach(layout: Layout, random: Random): Promise<string> {
+  await mkdir(layout.attached, { recursive: true, mode: 0o700 });
+  const name = `${process.pid}.${randomHex(random, 4)}`;
+  const info = await processInfo(process.pid);
+  await writeFile(join(layout.attached, name), info?.startedAt ?? "", { mode: 0o600 });
+  return name;
+}
+
+/** Removes this process's note. Returns the number of remaining users. */
+async function detach(layout: Layout, name: string): Promise<number> {
+  await rm(join(layout.attached, name), { force: true });
+  return await countUsers(layout);
+}
+
+/** Counts the processes that use the server. Removes the notes of processes that died. */
+async function countUsers(layout: Layout): Promise<number> {
+  let left = 0;
+  for (const other of await readdir(layout.attached).catch(() => [])) {
+    const info = await processInfo(Number.parseInt(other, 10));
+    const startedAt = await readFile(join(layout.attached, other), "utf8").catch(() => undefined);
+    if (info && startedAt !== undefined && (startedAt === "" || startedAt === info.startedAt)) left++;
+    else await rm(join(layout.attached, other), { force: true });
+  }
+  return left;
 }

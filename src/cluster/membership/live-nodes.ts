@@ -1,4 +1,4 @@
-import type { MemberStatus, MemberView } from "../../routing/index.ts";
+import { isGone, type MemberStatus, type MemberView } from "../../routing/index.ts";
 
 const liveStatuses: ReadonlySet<MemberStatus> = new Set(["warming", "ready", "draining", "alive", "suspect"]);
 
@@ -18,4 +18,9 @@ export function liveNodes(view: MemberView): number {
   const others = members.filter(({ name, status, grpcAddress }) => name !== self && grpcAddress !== "" && liveStatuses.has(status));
   counted.set(view, 1 + others.length);
   return 1 + others.length;
+}
+
+/** The names of the live nodes that cannot relay GitLab's callbacks: those of version 0.1.0. */
+export function nodesWithoutRelay({ members }: MemberView): readonly string[] {
+  return members.filter(({ status, version }) => !isGone(status) && version === "0.1.0").map(({ name }) => name);
 }

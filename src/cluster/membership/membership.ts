@@ -1,14 +1,38 @@
 import { type Clock, hostPort, Semaphore, startDeadline } from "../../base/index.ts";
 import type { GossipAddress, LocalMember } from "../../gossip/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
+import type { MemberView } from "../../routing/index.ts";
 import { parsePeerAddress } from "../peer-client.ts";
 import type { Endpoints } from "../reachability/paths.ts";
-import { type MemberViews, toMemberView } from "./member-view.ts";
-import { membershipMetrics } from "./membership-metrics.ts";
+import { type MemberViews, toMemberView, withdrawnNote } from "./member-view.ts";
 import { decodeNodeMeta, encodeNodeMeta, type NodeFacts, type NodeState } from "./node-meta.ts";
 import { type DecidedRing, firstDecided, withDefaults } from "./ring-settings.ts";
-import { ShareWarnings } from "./share-warnings.ts";
 import { sharedRecordFormat } from "./shared-record-format.ts";
+
+/** Digits of the ring's fingerprint that fit into a metric without loss. */
+const fingerprintDigits = 12;
+
+/** Logs a warning about each ready member that owns no repositories, or fewer than it announces, once while it is in the view. */
+class ShareWarnings {
+  readonly #logger: Logger;
+  #warned: ReadonlySet<string> = new Set();
+
+  constructor(logger: Logger) {
+    this.#logger = logger;
+  }
+
+  check({ members }: MemberView): void {
+    const warned = new Set<string>();
+    for (const { name, status, note } of members) {
+      if (this.#warned.has(name)) warned.add(name);
+      else if (status === "ready" && note !== "" && note !== withdrawnNote) {
+        warned.add(name);
+        this.#logger.warn("a ready member owns no repositories, or fewer than it announces", { member: name, reason: note });
+      }
+    }
+    this.#warned = warned;
+  }
+}
 
 interface MembershipDeps {
   readonly clock: Clock;
@@ -206,4 +230,22 @@ export class Membership implements AsyncDisposable {
     this.#shares.check(view);
     this.#deps.views.publish(view);
   }
+}
+
+/** Defines the metrics of the cluster as this node sees it. `views` is read at each scrape. */
+export function membershipMetrics(metrics: Metrics, views: MemberViews): void {
+  metrics.gauge("gitaly_cluster_members", "Members in this node's view, by status", ["status"], (gauge) => {
+    for (const status of ["warming", "ready", "draining", "alive", "suspect", "failed", "left"]) {
+      gauge.set(views.current.members.filter((known) => known.status === status).length, { status });
+    }
+  });
+  metrics.gauge("gitaly_cluster_ring_nodes", "Nodes that own repositories, as this node sees it", [], (gauge) =>
+    gauge.set(views.current.ring.sites.length),
+  );
+  metrics.gauge(
+    "gitaly_cluster_ring_fingerprint",
+    "A number for the ring that this node sees; equal rings have equal numbers",
+    [],
+    (gauge) => gauge.set(Number.parseInt(views.current.ring.fingerprint.slice(0, fingerprintDigits), 16)),
+  );
 }

@@ -1,5 +1,5 @@
-import { addressText } from "./path-address.ts";
 import type { Cause, Endpoints, Path, PathFailure } from "./paths.ts";
+import { addressText } from "./paths.ts";
 
 const pathNames: Readonly<Record<Path, { readonly name: string; readonly protocol: string; readonly key: string }>> = {
   grpc: { name: "gRPC", protocol: "TCP", key: "listen_addr" },

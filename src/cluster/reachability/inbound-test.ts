@@ -1,8 +1,7 @@
 import { startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { GrpcPeer } from "../peer-client.ts";
-import { addressText } from "./path-address.ts";
-import { type Endpoints, failuresOf, type PathResults, pathTimeoutMs } from "./paths.ts";
+import { addressText, type Endpoints, failuresOf, type PathResults, pathTimeoutMs } from "./paths.ts";
 import type { TestPathsDeps } from "./test-paths.ts";
 
 /** This node's addresses, and those that it could advertise instead. */

@@ -4,9 +4,8 @@ import type { ProbeRequest } from "../../proto/gen/gitaly_gossip/v1/ProbeRequest
 import type { StoreWatch } from "../health/store-watch.ts";
 import type { GrpcPeer } from "../peer-client.ts";
 import type { InboundTest, OwnEndpoints } from "./inbound-test.ts";
-import { addressOf } from "./path-address.ts";
 import { PathHealth } from "./path-health.ts";
-import { pathTimeoutMs } from "./paths.ts";
+import { addressOf, pathTimeoutMs } from "./paths.ts";
 import type { Peer } from "./peer.ts";
 import { endpointsMessage } from "./probe-messages.ts";
 import { type TestPathsDeps, testPaths } from "./test-paths.ts";

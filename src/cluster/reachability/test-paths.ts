@@ -2,8 +2,7 @@ import { abortable, type Clock, CodedError, startDeadline } from "../../base/ind
 import type { ProbeRequest } from "../../proto/gen/gitaly_gossip/v1/ProbeRequest.ts";
 import type { ProbeResponse__Output } from "../../proto/gen/gitaly_gossip/v1/ProbeResponse.ts";
 import { isAuthError } from "../peer-client.ts";
-import { addressOf } from "./path-address.ts";
-import { type Cause, type Endpoints, type Path, type PathResults, paths, pathTimeoutMs } from "./paths.ts";
+import { addressOf, type Cause, type Endpoints, type Path, type PathResults, paths, pathTimeoutMs } from "./paths.ts";
 import type { PeerNetwork } from "./peer-network.ts";
 
 export interface TestPathsDeps {

@@ -1,4 +1,4 @@
-import { abortable, type Clock, type Placement, type Random } from "../../base/index.ts";
+import { abortable, type Clock, linkSignals, type Placement, type Random, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import type { Catalog, CatalogDatabase, RecentRepository } from "../../catalog/index.ts";
 import type { Config } from "../../config/index.ts";
@@ -7,7 +7,7 @@ import type { NodeTls } from "../../network/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
 import { findRecentlyUsed, type RepositoryCheck } from "../../repository/index.ts";
-import { type MemberInfo, ownersOf, ringWith } from "../../routing/index.ts";
+import { type MemberInfo, type MemberView, ownersOf, ringWith } from "../../routing/index.ts";
 import { RepositoryScan } from "../../storage/index.ts";
 import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import type { MemberViews } from "../membership/member-view.ts";
@@ -15,7 +15,14 @@ import type { Membership } from "../membership/membership.ts";
 import type { NodeStatus } from "../node-status.ts";
 import { handOver } from "./hand-over.ts";
 import { warmOnMember } from "./warm-on-member.ts";
-import { othersServe, whenWarm } from "./when-warm.ts";
+
+interface WhenWarmDeps {
+  /** Resolves at the end of the warm-up. */
+  readonly warm: Promise<void>;
+  readonly views: MemberViews;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
 
 export interface TakeoverOptions extends Pick<Config, "cluster" | "cache" | "auth"> {
   /** The one storage of the cluster. */
@@ -139,4 +146,27 @@ export class Takeover {
     node.status.waitingFor = `the repositories that it will own: ${percent} % fetched`;
     membership.setWarmed(percent);
   }
+}
+
+/**
+ * Resolves when a node may enter the ring: it is warm, the timeout has passed, or no other node serves its repositories any more. In the
+ * last two cases the warm-up continues while it serves. Rejects if `signal` aborts.
+ */
+export async function whenWarm(timeoutMs: number, deps: WhenWarmDeps, signal: AbortSignal): Promise<void> {
+  const { warm, views, clock, logger } = deps;
+  const alone = sharedAbortController();
+  using _watch = views.onChange(() => {
+    if (!othersServe(views.current)) alone.abort();
+  });
+  using deadline = startDeadline(clock, timeoutMs, signal);
+  using linked = linkSignals(deadline.signal, alone.signal);
+  const ended = warm.then(() => true);
+  const isWarm = await abortable(ended, linked.signal).catch(() => false);
+  signal.throwIfAborted();
+  if (!isWarm) logger.warn("the node enters the ring before its warm-up is complete", { alone: alone.signal.aborted });
+}
+
+/** Whether a node besides this one owns repositories. */
+function othersServe({ ring, self }: MemberView): boolean {
+  return ring.sites.some(({ name }) => name !== self);
 }

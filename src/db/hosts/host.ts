@@ -13,7 +13,6 @@ import { LatencyWindow } from "./latency-window.ts";
 import { OverdueStatements } from "./overdue-statements.ts";
 import { PreparedTexts } from "./prepared-texts.ts";
 import type { ConnectionUse, QueryResult, SqlQuery } from "./query.ts";
-import { resetSession } from "./reset-session.ts";
 import { type AnnouncedRole, clientConfig, RoleClient } from "./role-client.ts";
 import { type FactsRow, factsOf, factsSql, reachedPosition, type ServerFacts, withKnownTimeline } from "./server-facts.ts";
 import { type SessionDefaults, startupSettings } from "./session-defaults.ts";
@@ -389,4 +388,12 @@ export class Host {
     this.#cancels.add(cancel);
     return cancel;
   }
+}
+
+/** Returns a connection to the state that it had after its startup. Errors: the server's, `deadline_exceeded`. */
+async function resetSession({ client, prepared }: PooledConnection, timeoutMs: number, clock: Clock): Promise<void> {
+  using deadline = startDeadline(clock, timeoutMs);
+  await abortable(client.query("DISCARD ALL"), deadline.signal);
+  prepared.clear();
+  internalsOf(client).connection.parsedStatements = {};
 }

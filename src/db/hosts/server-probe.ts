@@ -1,10 +1,11 @@
-import { type Clock, CodedError } from "../../base/index.ts";
+import { type Clock, CodedError, sharedAbortController } from "../../base/index.ts";
 import type { ServerAddress } from "./connection-url.ts";
 import { connectErrorClass, isRefusedFunction, NotConnectedError } from "./error-class.ts";
-import { patiently } from "./patience.ts";
 import { type ClientOptions, clientConfig, RoleClient } from "./role-client.ts";
 import { type FactsRow, factsOf, factsSql, type ProbeDepth, privilegesSql, type ServerFacts, withKnownTimeline } from "./server-facts.ts";
 import { querySessionDefaults, type SessionDefaults } from "./session-defaults.ts";
+
+const steps = 10;
 
 /** Options of the checks. */
 export interface ProbeOptions extends ClientOptions {
@@ -132,5 +133,32 @@ export class ServerProbe implements AsyncDisposable {
     if (!row) throw new CodedError("protocol_error", "a statement that returns one row returned none");
     this.#latest = withKnownTimeline(factsOf(row, this.#clock.monotonic()), this.#latest);
     return this.#latest;
+  }
+}
+
+/**
+ * Waits up to `ms` for `work`. Time during which this process is blocked or gets no processor hardly counts; otherwise
+ * a busy process would consider every server slow.
+ * Errors: `deadline_exceeded`, those of `work`, the signal's reason. `work` continues after a timeout.
+ */
+export async function patiently<T>(clock: Clock, ms: number, work: Promise<T>, signal: AbortSignal): Promise<T> {
+  const over = sharedAbortController();
+  const settled = work.finally(() => over.abort());
+  settled.catch(() => {});
+  const wait = async () => {
+    for (let step = 0; step < steps; step++) await clock.sleep(ms / steps, over.signal);
+    throw new CodedError("deadline_exceeded", "deadline passed", { afterMs: ms });
+  };
+  const onAbort = () => over.abort(signal.reason);
+  signal.addEventListener("abort", onAbort, { once: true });
+  if (signal.aborted) onAbort();
+  try {
+    await wait().catch((error) => {
+      if (CodedError.is(error, "deadline_exceeded")) throw error;
+      signal.throwIfAborted();
+    });
+    return await settled;
+  } finally {
+    signal.removeEventListener("abort", onAbort);
   }
 }

@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { CodedError, Mutex, neverAborted } from "../../base/index.ts";
 import { privateSubdirectory } from "../private-subdirectory.ts";
 import { searchPath } from "./git-program.ts";
-import { spareShellScript } from "./spare-shell.ts";
 import type { ChildExit, SpawnedChild, SpawnRequest } from "./spawner.ts";
 import type { HelperReport, HelperRequest } from "./spawner-protocol.ts";
+import { spareShellScript } from "./spawner-protocol.ts";
 
 interface Job {
   readonly onStderr: (chunk: Uint8Array) => void;

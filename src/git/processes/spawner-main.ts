@@ -3,8 +3,8 @@ import { rmSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { dirname } from "node:path";
 import { ChildRun } from "./child-run.ts";
-import { spareShell } from "./spare-shell.ts";
 import type { HelperReport, HelperRequest } from "./spawner-protocol.ts";
+import { spareShell } from "./spawner-protocol.ts";
 
 const socketPath = process.argv[2] ?? "";
 const runs = new Map<number, ChildRun>();

@@ -7,8 +7,31 @@ import { outOfMemory } from "../processes/gated-child.ts";
 import { type GitInvocation, gitFailed } from "../processes/process-gate.ts";
 import type { ChildExit } from "../processes/spawner.ts";
 import { type ScratchBase, type ScratchDeps, ScratchRepository } from "../scratch-repository.ts";
-import { FetchErrors } from "./fetch-errors.ts";
 import { type Remote, remoteAddress } from "./remote-address.ts";
+
+/** Enough of a line to classify it. */
+const maxLineLength = 32;
+
+/** Reads the stderr of `git fetch`, which exits with 1 both for refs that it leaves alone and for refs that it fails to fetch or to write. */
+class FetchErrors {
+  #line = "";
+  #hasRejected = false;
+  #hasFailed = false;
+
+  push(chunk: Uint8Array): void {
+    const lines = (this.#line + Buffer.from(chunk).toString("latin1")).split("\n");
+    this.#line = (lines.pop() as string).slice(0, maxLineLength);
+    for (const line of lines) {
+      if (line.startsWith(" ! [rejected]")) this.#hasRejected = true;
+      else if (/^(?: ! |error:|fatal:)/.test(line)) this.#hasFailed = true;
+    }
+  }
+
+  /** Whether git has only refused to move refs, because that would be no fast-forward or replace a tag. */
+  get areOnlyRejections(): boolean {
+    return this.#hasRejected && !this.#hasFailed;
+  }
+}
 
 export interface RemoteSessionDeps extends ScratchDeps {
   readonly clock: Clock;

@@ -1,11 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { type ByteString, CodedError, decodeTextFile, errnoOf, normalizeText, toByteString } from "../../base/index.ts";
-import { KeyDirectory, type KeyDirectoryDeps } from "./key-directory.ts";
+import { type KeyDirectories, KeyDirectory, type KeyDirectoryDeps, outputOf, verdictOf } from "./key-directory.ts";
 import { openPgpKey } from "./openpgp-key.ts";
 import { openKeyring, type Verify } from "./openpgp-keyring.ts";
-import type { SigningKey } from "./signing-key.ts";
-import { openSshKey } from "./ssh-key.ts";
+import { namesKey, type SigningKey } from "./signing-key.ts";
 
 export interface SignerOptions {
   /** The file of the key that signs. Default: none. */
@@ -82,4 +81,28 @@ function unusableKey(cause: unknown, key: string, path: string): CodedError {
     : new CodedError("bad_config", "the signing key is not a usable OpenSSH or OpenPGP private key without a passphrase", fields, {
         cause,
       });
+}
+
+/** Opens an OpenSSH private key. Errors: those of `SigningKey.sign`. */
+async function openSshKey(content: ByteString, { signing, checking }: KeyDirectories, openSignal: AbortSignal): Promise<SigningKey> {
+  // ssh-keygen refuses a key without a trailing newline.
+  const key = `${content.trim()}\n`;
+  const publicKey = await signing.with({ key }, openSignal, (use) => outputOf(use, "ssh-keygen", ["-y", "-P", "", `-f${use.dir}/key`]));
+  const [type, encoded = ""] = publicKey.split(/\s/);
+  const ids = [Buffer.from(encoded, "base64")];
+  const signers = `node ${type} ${encoded}\n`;
+  return {
+    publicKey: `${type} ${encoded}\n`,
+    sign: (text, signal) =>
+      signing.with({ key, "key.pub": publicKey }, signal, (use) =>
+        outputOf(use, "ssh-keygen", ["-Ysign", "-ngit", `-f${use.dir}/key`], text),
+      ),
+    hasSigned: async (text, signature, signal) => {
+      if (!namesKey(signature, ids)) return false;
+      const verdict = await checking.with({ signers, signature }, signal, (use) =>
+        verdictOf(use, "ssh-keygen", ["-Yverify", "-ngit", "-Inode", `-f${use.dir}/signers`, `-s${use.dir}/signature`], text),
+      );
+      return verdict !== undefined;
+    },
+  };
 }

@@ -1,16 +1,16 @@
-import { logVerbosity, setLogVerbosity, status } from "@grpc/grpc-js";
+import { logVerbosity, type ServiceDefinition, setLogVerbosity, status } from "@grpc/grpc-js";
 import { abortable, type Clock, CodedError, MemoryBudget, neverAborted, type Placement, type Random, randomHex } from "../../base/index.ts";
 import { Acceptor, type ClientTls, type ListenerAddress, type NodeTls } from "../../network/index.ts";
 import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
 import type { Pipeline } from "../../policy/admission/index.ts";
 import type { GrpcAccess } from "../../policy/auth/index.ts";
 import type { CallLimits } from "../../policy/limits/index.ts";
-import { readDescriptorSet, serviceDefinitions } from "../../proto/index.ts";
+import { methodRoute, readDescriptorSet, requestReader, serviceDefinitions } from "../../proto/index.ts";
 import type { MemberView, ReadSpread } from "../../routing/index.ts";
 import { callPermits } from "./call-permits.ts";
 import { defaultTimeoutOf, parseGrpcTimeout } from "./deadline.ts";
 import { statusTrailers } from "./errors.ts";
-import type { ServiceMap } from "./handler.ts";
+import type { ServiceHandlers, ServiceMap } from "./handler.ts";
 import { healthService } from "./health-service.ts";
 import { type AdmissionDeps, admission, refusals } from "./interceptors/admission.ts";
 import { availability, type NodeState } from "./interceptors/availability.ts";
@@ -23,14 +23,11 @@ import { pushCallback } from "./push-callback.ts";
 import { redirect } from "./redirect.ts";
 import { DescriptorIndex } from "./reflection/descriptor-index.ts";
 import { reflectionService } from "./reflection/reflection-service.ts";
-import { Relay } from "./relay/relay.ts";
-import { relayToOwners } from "./relay/relay-to-owners.ts";
+import { Relay, relayToOwners } from "./relay/relay.ts";
 import { Response } from "./response.ts";
 import { defaultRpcOptions, type RpcOptions } from "./rpc-options.ts";
 import { type CallRuntime, RunningCall, type ServedMethod } from "./running-call.ts";
-import type { Interceptor } from "./server-call.ts";
-import { metadataText } from "./server-call.ts";
-import { servedMethods } from "./service-adapter.ts";
+import { type CallStep, type Interceptor, metadataText, type RpcMethod } from "./server-call.ts";
 import { demuxConnections } from "./sidechannel/demux-connections.ts";
 import { Connections, type OnCall } from "./wire/connections.ts";
 
@@ -303,4 +300,35 @@ function nodeName(name: string): Interceptor {
     call.header["gitaly-node"] = name;
     return next(call);
   };
+}
+
+/**
+ * The methods of one service, by paths such as `/gitaly.RefService/ListRefs`. Every call passes the interceptors first, in their order.
+ */
+function* servedMethods(
+  service: string,
+  definition: ServiceDefinition,
+  handlers: ServiceHandlers,
+  interceptors: readonly Interceptor[],
+  maxReceiveBytes: number,
+): Generator<[path: string, served: ServedMethod]> {
+  for (const [shortName, handler] of Object.entries(handlers)) {
+    const { path, requestStream, responseStream, ...codec } = definition[shortName] ?? unknownMethod(service, shortName);
+    const type = requestStream ? (responseStream ? "bidi_stream" : "client_stream") : responseStream ? "server_stream" : "unary";
+    const method: RpcMethod = {
+      name: `${service}/${shortName}`,
+      service,
+      shortName,
+      type,
+      route: methodRoute(`${service}/${shortName}`),
+    };
+    const handle: CallStep = (call) => (call as RunningCall).handle(handler);
+    const steps = interceptors.reduceRight((next, interceptor) => interceptor(method, next), handle);
+    const reader = requestReader(service, shortName);
+    yield [path, { method, steps, ...reader, encode: codec.responseSerialize, encodeRequest: codec.requestSerialize, maxReceiveBytes }];
+  }
+}
+
+function unknownMethod(service: string, shortName: string): never {
+  throw new TypeError(`no method ${service}/${shortName} in the .proto files`);
 }

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
-import { createNetworkFilter, trimTrailing, unmapIpv4Host } from "../../base/index.ts";
+import { isIP } from "node:net";
+import { commaList, createNetworkFilter, splitHostPort, trimTrailing, unmapIpv4Host } from "../../base/index.ts";
 import { type HttpAccess, relayHeader } from "../../policy/auth/index.ts";
-import { clientAddress } from "./client-address.ts";
 import type { GatewayOptions } from "./gateway-options.ts";
 import { type PublicUrl, publicUrl } from "./public-url.ts";
 
@@ -45,4 +45,19 @@ export function asSentBy(
 function relayedUrl({ headers }: Pick<IncomingMessage, "headers">): string | undefined {
   const url = headers[relayHeader] === undefined ? "" : String(headers[clientUrlHeader]);
   return /^https?:\/\//.test(url) && URL.canParse(url) ? url : undefined;
+}
+
+/**
+ * The IP address of the client. Each proxy appends its peer to `X-Forwarded-For`, so the client is the last entry that is no trusted proxy.
+ * Anything before that entry may be forged.
+ */
+function clientAddress(peer: string, forwardedFor: string, isTrusted: (address: string) => boolean): string {
+  let address = peer;
+  for (const entry of commaList(forwardedFor).reverse()) {
+    // Some load balancers add the port.
+    const host = splitHostPort(entry)?.host ?? entry;
+    if (!isTrusted(address) || isIP(host) === 0) break;
+    address = unmapIpv4Host(host);
+  }
+  return address;
 }

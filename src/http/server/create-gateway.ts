@@ -9,10 +9,8 @@ import { relayHeader } from "../../policy/auth/index.ts";
 import { Admission } from "./admission.ts";
 import { asSentBy, type Client, clientResolver } from "./client.ts";
 import { Connections } from "./connections.ts";
-import type { Exchange } from "./exchanges.ts";
-import { Exchanges } from "./exchanges.ts";
+import { type Exchange, Exchanges } from "./exchanges.ts";
 import { Forwarder } from "./forwarder.ts";
-import type { Gateway } from "./gateway.ts";
 import { defaultGatewayOptions, type GatewayDeps, type GatewayOptions } from "./gateway-options.ts";
 import { GitHandler } from "./git-handler.ts";
 import { GoImportHandler, isGoImportRequest } from "./go-import-handler.ts";
@@ -24,6 +22,22 @@ import { Relay } from "./relay.ts";
 import { parseRepositoryUrl, splitTarget, traceInUrl, withMergedSlashes } from "./repository-url.ts";
 import { WebHandler } from "./web-handler.ts";
 import { isFromGit, parseCloneUrl, parseWebUrl } from "./web-url.ts";
+
+/** Git over HTTP, with the node's health, readiness and metrics. Disposing destroys it. */
+export interface Gateway extends AsyncDisposable {
+  /** Starts to accept connections; port 0 picks a free port. Can be called again after an error. Errors: those of the platform. */
+  listen(at: ListenerAddress): Promise<ListenerAddress>;
+  /** Also accepts connections over TLS. Can be called again after an error. Errors: those of the platform. */
+  listenForTls(at: ListenerAddress, tls: NodeTls): Promise<ListenerAddress>;
+  /** Undefined while the listener accepts no connections. */
+  readonly address: ListenerAddress | undefined;
+  /** Requests in flight, excluding event streams. */
+  readonly runningRequests: number;
+  /** Stops accepting connections and resolves when all requests have finished. Aborts the remaining ones when `signal` aborts. */
+  close(signal: AbortSignal): Promise<void>;
+  /** Aborts all requests and closes the listener. */
+  destroy(): Promise<void>;
+}
 
 /** Creates the HTTP listener. It accepts connections after `listen`. */
 export async function createGateway(

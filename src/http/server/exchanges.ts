@@ -1,13 +1,23 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { CodedError, Semaphore, sharedAbortController } from "../../base/index.ts";
+import { type Clock, CodedError, Semaphore, sharedAbortController } from "../../base/index.ts";
+import type { Counter, Gauge, Histogram, Metrics } from "../../observability/index.ts";
 import type { Principal } from "../../policy/auth/index.ts";
 import type { Client } from "./client.ts";
-import { discardBody } from "./discard-body.ts";
-import { type GatewayMetrics, gatewayMetrics } from "./gateway-metrics.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 import { type HttpError, httpError } from "./http-error.ts";
 import { requestBody } from "./request-body.ts";
-import { sendText } from "./send-text.ts";
+import { sendText } from "./send-response.ts";
+
+/** The metrics that the gateway writes. */
+interface GatewayMetrics {
+  readonly requests: Counter;
+  readonly seconds: Histogram;
+  readonly inFlight: Gauge;
+  readonly redirects: Counter;
+  readonly relays: Counter;
+  readonly sentBytes: Counter;
+  readonly idleClients: Counter;
+}
 
 /** Proxies must not cache responses, because the next one may differ. */
 const noCacheHeaders = {
@@ -173,4 +183,47 @@ export class Exchanges {
     this.metrics.seconds.observe(seconds, { route });
     logger.debug("git request over HTTP", { route, relativePath, status, seconds });
   }
+}
+
+/**
+ * Drains the rest of a request body, so that a client that is still sending can read the response and the connection stays usable.
+ * Disconnects a client that sends more than `maxBytes`, or for longer than `timeoutMs`.
+ */
+function discardBody(request: IncomingMessage, limits: { maxBytes: number; timeoutMs: number }, clock: Clock): void {
+  if (request.complete || request.destroyed) {
+    request.resume();
+    return;
+  }
+  const timer = clock.timer(limits.timeoutMs, () => request.destroy());
+  let bytes = 0;
+  request.on("data", (chunk: Uint8Array) => {
+    bytes += chunk.length;
+    if (bytes > limits.maxBytes) request.destroy();
+  });
+  request.on("close", () => timer[Symbol.dispose]());
+  request.on("end", () => timer[Symbol.dispose]());
+  request.on("error", () => {});
+  // An earlier reader may have paused the stream.
+  request.resume();
+}
+
+/** Defines the gateway's metrics. */
+function gatewayMetrics(metrics: Metrics): GatewayMetrics {
+  const labels = ["route", "status"];
+  return {
+    requests: metrics.counter("gitaly_cluster_http_requests_total", "Git requests over HTTP; status 0: aborted", labels),
+    seconds: metrics.histogram(
+      "gitaly_cluster_http_request_seconds",
+      "Time from a git request's headers to the end of its response",
+      ["route"],
+      [0.005, 0.02, 0.1, 0.5, 2, 10, 60, 600],
+    ),
+    inFlight: metrics.gauge("gitaly_cluster_http_requests_in_flight", "Git requests over HTTP in flight or queued"),
+    redirects: metrics.counter("gitaly_cluster_http_redirects_total", "Ref advertisement requests redirected to an owner"),
+    relays: metrics.counter("gitaly_cluster_http_relays_total", "Git requests relayed to an owner, by whether it accepted them", [
+      "result",
+    ]),
+    sentBytes: metrics.counter("gitaly_cluster_http_sent_bytes_total", "Bytes of responses to git requests"),
+    idleClients: metrics.counter("gitaly_cluster_http_idle_clients_total", "Connections closed by the client idle timeout"),
+  };
 }

@@ -6,7 +6,7 @@ import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 import { type Owner, remoteOwners } from "./owner-urls.ts";
 import type { Relay, RelayedRequest } from "./relay.ts";
 import { ownerUrl } from "./repository-url.ts";
-import { sendText } from "./send-text.ts";
+import { sendText } from "./send-response.ts";
 
 /** Tells an owner that the relaying node could not look up the name, so that a missing repository may only lack its `.git`. */
 export const unresolvedHeader = "gitaly-unresolved";

@@ -7,10 +7,8 @@ import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { Forwarder } from "./forwarder.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 import type { HttpError } from "./http-error.ts";
-import { protocolVersion } from "./protocol-version.ts";
 import { parseRepositoryUrl, type RepositoryUrl } from "./repository-url.ts";
-import { type SendOptions, sendResponse } from "./send-response.ts";
-import { sendText } from "./send-text.ts";
+import { type SendOptions, sendResponse, sendText } from "./send-response.ts";
 
 const advertisementPolicies: Readonly<Record<GitService, RoutePolicy>> = {
   "git-upload-pack": readPolicy("SmartHTTPService/InfoRefsUploadPack"),
@@ -124,4 +122,11 @@ function sendGitError(service: GitService, { status, code, message, headers }: H
 
 function isGitService(text: string | null | undefined): text is GitService {
   return text === "git-upload-pack" || text === "git-receive-pack";
+}
+
+/** The highest protocol version in a `Git-Protocol` header; "" if it names none. */
+export function protocolVersion(header: string | string[] | undefined): "" | "version=1" | "version=2" {
+  const requested = [header ?? []].flat().join(":").split(":");
+  if (requested.includes("version=2")) return "version=2";
+  return requested.includes("version=1") ? "version=1" : "";
 }

@@ -3,7 +3,7 @@ import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 import { splitTarget } from "./repository-url.ts";
 import { sendFile, unsatisfiedRangeHeader } from "./send-file.ts";
-import { sendText } from "./send-text.ts";
+import { sendText } from "./send-response.ts";
 
 /** The route of stored objects that clients download by signed URL. */
 export const objectRoute = "/-/objects/*";

@@ -1,6 +1,10 @@
-import { type ByteRange, parseRange } from "./byte-range.ts";
-import { matchesEtag, notModified } from "./not-modified.ts";
 import type { WebRequest, WebResponse } from "./site.ts";
+
+/** A byte range: `from` is inclusive, `to` exclusive. */
+export interface ByteRange {
+  readonly from: number;
+  readonly to: number;
+}
 
 /** A file to send in a response. */
 export interface ResponseFile {
@@ -32,3 +36,38 @@ export async function fileResponse(request: Pick<WebRequest, "headers">, file: R
     body: await file.read({ from, to }),
   };
 }
+
+/** A file in a store. */
+export interface StoredFile {
+  readonly sizeBytes: number;
+  read(range: ByteRange): Promise<{ readonly body: AsyncIterable<Uint8Array> } & AsyncDisposable>;
+}
+
+/**
+ * Parses a `Range` header for a file of `sizeBytes`. Returns undefined if the whole file is to be sent, as for multiple ranges, and
+ * "outside" if the range starts at or beyond the end of the file.
+ */
+export function parseRange(header: string | undefined, sizeBytes: number): ByteRange | "outside" | undefined {
+  const [, first, last] = /^bytes=(\d{0,15})-(\d{0,15})$/.exec(header?.trim() ?? "") ?? [];
+  if (first === undefined || last === undefined || (first === "" && last === "")) return undefined;
+  const from = first === "" ? Math.max(0, sizeBytes - Number(last)) : Number(first);
+  const to = first === "" || last === "" ? sizeBytes : Math.min(Number(last) + 1, sizeBytes);
+  if (from >= sizeBytes) return "outside";
+  return from < to ? { from, to } : undefined;
+}
+
+/** Whether the request's `If-None-Match` matches this ETag. */
+export function matchesEtag({ headers }: Pick<WebRequest, "headers">, etag: string): boolean {
+  const etags = headers["if-none-match"]?.split(",").map((tag) => tag.trim().replace(/^W\//, ""));
+  return etags !== undefined && (etags.includes(etag) || etags.includes("*"));
+}
+
+/** A 304 response. Browsers update their cached headers from it, so `headers` are those of the full response. */
+export function notModified(etag: string, headers: Readonly<Record<string, string>>): WebResponse {
+  // With a Content-Type, clients might try to parse the missing body.
+  const { "Content-Type": _type, ...repeated } = headers;
+  // A string body would get a Content-Length, which clients could apply to their cached response.
+  return { status: 304, headers: { ...repeated, ETag: etag }, body: emptyBody() };
+}
+
+async function* emptyBody(): AsyncGenerator<Uint8Array> {}

@@ -1,7 +1,4 @@
-export { type ByteRange, parseRange, type StoredFile } from "./byte-range.ts";
-export { fileResponse } from "./file-response.ts";
-export { matchesEtag, notModified } from "./not-modified.ts";
-export { decodeBytes, encodeBytes } from "./path-bytes.ts";
-export { encodeRepositoryPath, repositoryPath } from "./repository-path.ts";
+export { type ByteRange, fileResponse, matchesEtag, notModified, parseRange, type StoredFile } from "./file-response.ts";
+export { decodeBytes, encodeBytes, encodeRepositoryPath, repositoryPath } from "./repository-path.ts";
 export { responseFrom } from "./response-from.ts";
 export type { WebError, WebRequest, WebResponse, WebRoute, WebSite } from "./site.ts";

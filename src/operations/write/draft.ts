@@ -1,13 +1,23 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError } from "../../base/index.ts";
-import { type GitObject, makePack, type NewObject, type ObjectDraft, type ReadCommand, type ReadObjectOptions } from "../../git/index.ts";
+import {
+  type GitObject,
+  makePack,
+  type NewObject,
+  type ObjectDraft,
+  parseTree,
+  type ReadCommand,
+  type ReadObjectOptions,
+} from "../../git/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 import type { PushRefOptions, RepositoryVersion } from "../../repository/index.ts";
 import { type ObjectHeaders, objectHeaders } from "../read/index.ts";
-import { knownTips } from "./known-tips.ts";
-import { missingHistory } from "./missing-history.ts";
-import { newObjects } from "./new-objects.ts";
+import { knownTips, missingHistory } from "./missing-history.ts";
+
+/** Above either limit, git packs the objects, which takes no memory in this process. */
+const maxObjects = 4096;
+const maxBytes = 8 * 1024 * 1024;
 
 /** A parsed commit. */
 export interface DraftedCommit {
@@ -131,4 +141,31 @@ export class Draft implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#objects[Symbol.asyncDispose]();
   }
+}
+
+/** The draft's objects that are reachable from `from` through draft objects only. Undefined if the draft exceeds the limits. */
+async function newObjects(from: string, draft: ObjectDraft): Promise<readonly NewObject[] | undefined> {
+  const remaining = await draft.readAll({ maxObjects, maxBytes });
+  if (!remaining) return undefined;
+  const found: NewObject[] = [];
+  const visit = (oid: string) => {
+    const object = remaining.get(oid);
+    if (object) found.push(object);
+    remaining.delete(oid);
+  };
+  visit(from);
+  // `found` grows during the loop. Once it has all objects, the deepest trees need not be parsed.
+  for (const object of found) {
+    if (remaining.size === 0) break;
+    for (const link of linksOf(object, from.length)) visit(link);
+  }
+  return found;
+}
+
+/** The ids that an object references. */
+function linksOf({ type, content }: NewObject, oidLength: number): readonly string[] {
+  if (type === "tree") return Array.from(parseTree(content, oidLength), ({ oid }) => oid);
+  if (type !== "commit") return [];
+  const [headers = ""] = Buffer.from(content).toString("latin1").split("\n\n", 1);
+  return Array.from(headers.matchAll(/^(?:tree|parent) ([0-9a-f]+)$/gm), ([, oid = ""]) => oid);
 }

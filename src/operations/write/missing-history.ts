@@ -1,6 +1,10 @@
 import { readLines } from "../../git/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
-import { knownTips } from "./known-tips.ts";
+
+/** Each tip costs git time, and a few suffice to exclude most of what the repository has. */
+const maxTips = 1000;
+/** Bounds the scan if many refs share few commits. */
+const maxScannedRefs = 10_000;
 
 /** Packs the objects reachable from `tips` in `source` that `target` may lack, except those in `excluded`. Errors: `git_failed`. */
 export async function* missingHistory(
@@ -28,4 +32,12 @@ async function* withoutOids(text: AsyncIterable<Uint8Array>, oids: ReadonlySet<s
     const wanted = lines.filter((line) => !oids.has(/^[0-9a-f]*/.exec(line)?.[0] as string));
     if (wanted.length > 0) yield Buffer.from(`${wanted.join("\n")}\n`, "latin1");
   }
+}
+
+/** Commits that a repository has with their full history, so that a pack for it can exclude them. */
+export function knownTips({ refs }: Pick<RepositoryVersion, "refs">): ReadonlySet<string> {
+  const tips = new Set<string>();
+  let scanned = 0;
+  for (const { oid } of refs.withPrefix("refs/")) if (tips.add(oid).size === maxTips || ++scanned === maxScannedRefs) break;
+  return tips;
 }

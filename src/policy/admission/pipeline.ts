@@ -2,9 +2,21 @@ import { attribute, type Caller, CodedError, type KnownRepository, newRequester,
 import type { AuditLog } from "../audit/index.ts";
 import type { Operation, Principal } from "../auth/index.ts";
 import type { CallLimits } from "../limits/index.ts";
-import type { RequestContext } from "./request-context.ts";
 import { resolveName } from "./resolve-name.ts";
 import type { RoutePolicy } from "./route-policy.ts";
+
+/** What the code that serves a request knows about it, whichever entry point it came through. */
+export interface RequestContext {
+  readonly caller: Caller;
+  /** Aborts when the client cancels or disconnects, a deadline passes, or the node stops. */
+  readonly signal: AbortSignal;
+  /** The greatest age of data that the caller accepts; undefined if it sets none. */
+  readonly maxStalenessMs: number | undefined;
+  /** Reports the version that the request reads, for the audit log and to mark a stale response. */
+  readonly onOpen: (version: { readonly repoId?: string; readonly staleMs?: number | undefined }) => void;
+  /** Reports that the opened repository is not the one that the caller's token is for. */
+  readonly onDenied: (error: unknown) => void;
+}
 
 /** A request as its entry point presents it: what it names, and how its transport performs each step. */
 export interface IncomingRequest extends Pick<RequestContext, "signal" | "maxStalenessMs"> {

@@ -1,6 +1,6 @@
 import { link } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { CodedError, runInSlices } from "../../base/index.ts";
+import { abortable, CodedError, runInSlices } from "../../base/index.ts";
 import { linkPacks, packBaseIn, type RepositoryCache, type RepositoryPin } from "../../cache/index.ts";
 import { type Git, minObjectsForGraph, totalObjects } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
@@ -20,12 +20,33 @@ import { CacheRepair } from "./cache-repair.ts";
 import { generationSizeBytes } from "./generation-size.ts";
 import { isPastGrace, type KeptObjects, keptObjects, keptRecentObjects, recentPacks } from "./grace-period.ts";
 import { GraphChecks } from "./graph-checks.ts";
-import { HistorySteps } from "./history-steps.ts";
 import { holdExactly } from "./hold-exactly.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { objectsAsUpdates } from "./objects-as-updates.ts";
 import { localPack, packedHistory } from "./packed-history.ts";
 import { storedVersion } from "./stored-version.ts";
+
+/** A full repack also writes the commit-graph. */
+type Kind = "repack" | "graph";
+
+type Result = StoredVersion | undefined;
+
+/** Runs the steps that read a repository's whole history one at a time. Two at once would do the same work, and one would be discarded. */
+export class HistorySteps {
+  readonly #running = new Map<string, { readonly kind: Kind; readonly result: Promise<Result> }>();
+
+  /** Waits for the running step. If that has done what `step` would do, returns its result. */
+  async run(relativePath: string, kind: Kind, step: () => Promise<Result>, signal: AbortSignal): Promise<Result> {
+    for (let other = this.#running.get(relativePath); other; other = this.#running.get(relativePath)) {
+      const result = await abortable(other.result, signal);
+      if (result && (other.kind === "repack" || kind === "graph")) return result;
+    }
+    const running = step().finally(() => this.#running.delete(relativePath));
+    // Its failure is reported to its own caller.
+    this.#running.set(relativePath, { kind, result: running.catch(() => undefined) });
+    return await running;
+  }
+}
 
 export interface ClusteredHousekeepingDeps {
   readonly storage: Pick<RepositoryStorage, "newest"> & StorageHousekeeping;

@@ -51,7 +51,7 @@ import { clusteredHooks } from "./clustered-hooks.ts";
 import { ClusteredVersion } from "./clustered-version.ts";
 import { ClusteredWrite, type ClusteredWriteDeps } from "./clustered-write.ts";
 import type { SharedFetches } from "./fetches/shared-fetches.ts";
-import { forkClustered } from "./fork.ts";
+import { forkClustered } from "./fork-objects.ts";
 import { acquireLeased } from "./leased-pin.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { PendingCatalogUpdates } from "./pending-catalog-updates.ts";

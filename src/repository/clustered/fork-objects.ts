@@ -1,11 +1,18 @@
+import { CodedError, runInSlices } from "../../base/index.ts";
 import { commitGraphIn, type RepositoryCache, type RepositoryPin } from "../../cache/index.ts";
 import { areCommitsIndexed, type Git, maxTopicObjects, minObjectsForGraph, type PackedHistory, totalObjects } from "../../git/index.ts";
-import type { LocalPack, RefSnapshot } from "../../refs/index.ts";
-import { coveredObjects, type Generation, type Pack, packsInRoles } from "../../storage/index.ts";
+import { applyUpdates, emptyRefTable, type LocalPack, type RefSnapshot } from "../../refs/index.ts";
+import { coveredObjects, type Generation, type Pack, packsInRoles, type RepositoryStorage } from "../../storage/index.ts";
+import { creationsOf, forkedRefs } from "../forked-refs.ts";
+import type { ForkOptions } from "../repositories.ts";
+import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version.ts";
 import { generationSizeBytes } from "./generation-size.ts";
 import { localPack, packedHistory } from "./packed-history.ts";
 import { canShare, packsOfBranches } from "./packs-to-share.ts";
-import type { ScratchDirs } from "./scratch-dirs.ts";
+import { ScratchDirs } from "./scratch-dirs.ts";
+
+/** Compaction may replace the packs that a fork was to share. */
+const maxAttempts = 4;
 
 /** The refs of a fork. */
 export interface ForkedHistory extends Pick<RefSnapshot, "refs" | "head"> {
@@ -102,4 +109,33 @@ async function copyAll(generation: Generation, history: PackedHistory, deps: For
     shared: [],
     own: await deps.git.packer.copyHistory(history, await deps.scratch.create(generationSizeBytes(generation)), signal),
   };
+}
+
+/** Forks a repository. The fork shares what it can of the packs of its source. */
+export async function forkClustered(
+  sourcePath: string,
+  path: string,
+  { branch, expiresAtMs = 0 }: ForkOptions,
+  deps: ClusteredVersionDeps & { readonly storage: RepositoryStorage; readonly cache: RepositoryCache },
+  signal: AbortSignal,
+): Promise<Generation> {
+  if (await deps.storage.newest(path, signal))
+    throw new CodedError("repository_exists", "repository exists already", { relativePath: path });
+  for (let attempt = 1; ; attempt++) {
+    await using pin = await deps.cache.acquire(sourcePath, signal);
+    const version = new ClusteredVersion(pin, deps);
+    const { entries, symbolicRefs, oids, isAll } = await forkedRefs(pin, branch);
+    // The fork gets a table of its own, whose digest would cover up damage to the cached ones.
+    if (!isAll) await runInSlices(pin.refs.verify(), signal);
+    const { objectFormat } = pin;
+    const refs = isAll ? undefined : applyUpdates(emptyRefTable(objectFormat), creationsOf(entries, objectFormat), objectFormat);
+    const forked = { refs: refs ?? pin.refs, head: branch ?? pin.head, tips: oids };
+    await using scratch = new ScratchDirs(deps.cache);
+    try {
+      const objects = await version.read(() => forkObjects(pin, forked, { ...deps, scratch }, signal), signal);
+      return await deps.storage.fork({ path, expiresAtMs, symbolicRefs, head: forked.head, ...objects, ...(refs && { refs }) }, signal);
+    } catch (error) {
+      if (attempt === maxAttempts || !CodedError.is(error, "conflict")) throw error;
+    }
+  }
 }

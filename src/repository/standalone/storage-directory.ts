@@ -1,10 +1,9 @@
 import { constants } from "node:fs";
-import { access, readFile, realpath, stat, statfs, writeFile } from "node:fs/promises";
+import { access, readdir, readFile, realpath, stat, statfs, writeFile } from "node:fs/promises";
 import { join, sep } from "node:path";
 import { CodedError, errnoOf, makeDir, type Random, randomHex } from "../../base/index.ts";
 import type { StorageStatus } from "../repositories.ts";
-import { isNotFound } from "./file-stamp.ts";
-import { checkSpelling, ignoresCase } from "./path-spelling.ts";
+import { isNotFound, undefinedIfNotFound } from "./file-stamp.ts";
 
 export interface StandaloneStorage {
   readonly name: string;
@@ -149,4 +148,26 @@ async function readFilesystemId(path: string): Promise<string> {
   });
   const id: unknown = (JSON.parse(text) as Record<string, unknown>)[idKey];
   return typeof id === "string" ? id : "";
+}
+
+/** Whether the file system of `dir` ignores case. `name` is a file in it, in lower case. */
+async function ignoresCase(dir: string, name: string): Promise<boolean> {
+  return (await stat(join(dir, name.toUpperCase())).catch(undefinedIfNotFound)) !== undefined;
+}
+
+/**
+ * Checks that `existing`, a path below `root`, is spelled as on the disk. On a case-insensitive file system, `App.git` would otherwise open
+ * `app.git`, with the permissions and locks of another name. Errors: `invalid_path`.
+ */
+async function checkSpelling(root: string, existing: string, relativePath: string): Promise<void> {
+  let dir = root;
+  for (const name of existing.split("/")) {
+    const entries = await readdir(dir).catch(undefinedIfNotFound);
+    dir = join(dir, name);
+    // A missing entry may also have been removed in the meantime.
+    if (entries?.includes(name) !== false || !(await stat(dir).catch(undefinedIfNotFound))) continue;
+    throw new CodedError("invalid_path", "relative path differs only in case or Unicode normalization from one that exists", {
+      relativePath,
+    });
+  }
 }

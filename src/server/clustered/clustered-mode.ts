@@ -1,10 +1,17 @@
 import { EventEmitter } from "node:events";
+import { join } from "node:path";
 import { createCatalog } from "../../catalog/index.ts";
-import { locateCluster, peerCalls } from "../../cluster/index.ts";
+import {
+  type ClusterLocation,
+  type DatabaseLocation,
+  databaseOf,
+  locateCluster,
+  type PeerResponse,
+  peerCalls,
+} from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import type { PeerProbes } from "../../grpc/services/index.ts";
 import { disposeAsync } from "../close-stack.ts";
-import { locateDatabase } from "../database/locate-database.ts";
 import { NodeDatabase } from "../database/open-database.ts";
 import type { Advertisement } from "../listeners/advertisement.ts";
 import type { NodeMode, NodePresence } from "../node-mode.ts";
@@ -75,4 +82,14 @@ export class ClusteredMode implements NodeMode {
     if (stored.leases.lease) announceLease();
     return this.#presence;
   }
+}
+
+/** The configured database, the one that the members use, or an embedded one of this node's own. */
+function locateDatabase(config: Config, dataDir: string, location: ClusterLocation, response: PeerResponse | undefined): DatabaseLocation {
+  const { url, replicas, discovery: given } = config.database;
+  const discovery = given && { discovery: { ...given, snapshotFile: join(dataDir, "database-hosts.json") } };
+  if (url !== undefined) return { kind: "urls", primary: url, replicas, ...discovery };
+  if (location.database) return location.database;
+  const reported = response && databaseOf(response);
+  return reported && reported.kind !== "none" ? reported : { kind: "embedded", directory: dataDir };
 }

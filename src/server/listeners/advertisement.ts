@@ -1,6 +1,27 @@
+import { hostPort } from "../../base/index.ts";
 import { type Config, isLoopback } from "../../config/index.ts";
-import { type AdvertisedAddresses, advertisedAddresses, type BoundListeners } from "./advertised-addresses.ts";
+import type { ListenerAddress } from "../../network/index.ts";
 import type { OwnHost } from "./own-host.ts";
+
+/** Where the listeners are bound. */
+interface BoundListeners {
+  readonly grpc: ListenerAddress | undefined;
+  readonly grpcs: ListenerAddress | undefined;
+  readonly http: ListenerAddress;
+  readonly https: ListenerAddress | undefined;
+}
+
+/** The addresses by which others know the listeners. */
+interface AdvertisedAddresses {
+  /** HOST:PORT for clients; without a plaintext port `grpcs://HOST:PORT`, or `unix:PATH` if gRPC listens only on a socket. */
+  readonly grpcAddress: string;
+  readonly httpAddress: string;
+  /** HOST:PORT of the listeners over TLS; undefined if there are none. */
+  readonly grpcsAddress: string | undefined;
+  readonly httpsAddress: string | undefined;
+  /** Where other nodes send clients: over TLS if the node has it. */
+  readonly httpUrl: string;
+}
 
 /** What a node advertises for its listeners. It changes only if the node chooses another of its machine's addresses. */
 export class Advertisement {
@@ -35,4 +56,27 @@ export class Advertisement {
     this.host.choose(address);
     this.#current = this.addressesWith(address);
   }
+}
+
+/** `hostFor` returns the host at which others reach a listener that is bound to the given one. */
+function advertisedAddresses(
+  config: Config,
+  { grpc, grpcs, http, https }: BoundListeners,
+  hostFor: (bound: string) => string,
+): AdvertisedAddresses {
+  const { advertiseHost, advertiseHttp, advertisePorts = {}, socketPath } = config;
+  const advertised = ({ host, port }: ListenerAddress, mappedPort = port) => hostPort(advertiseHost ?? hostFor(host), mappedPort);
+  // If there is a TLS listener, only that one uses the advertised name, not the plaintext one.
+  const local = ({ host, port }: ListenerAddress) => hostPort(hostFor(host), port);
+  const grpcsAddress = grpcs && advertised(grpcs, advertisePorts.grpc);
+  const httpsAddress = https && advertised(https, advertisePorts.http);
+  const plainGrpc = grpc && (grpcs ? local(grpc) : advertised(grpc, advertisePorts.grpc));
+  const httpAddress = https ? local(http) : advertised(http, advertisePorts.http);
+  return {
+    grpcAddress: plainGrpc ?? (grpcsAddress === undefined ? `unix:${socketPath}` : `grpcs://${grpcsAddress}`),
+    httpAddress,
+    grpcsAddress,
+    httpsAddress,
+    httpUrl: advertiseHttp?.replace(/\/+$/, "") ?? (httpsAddress === undefined ? `http://${httpAddress}` : `https://${httpsAddress}`),
+  };
 }

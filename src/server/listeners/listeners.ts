@@ -1,17 +1,18 @@
 import { once } from "node:events";
-import type { AddressInfo } from "node:net";
-import { createServer as createTcpServer } from "node:net";
-import { CodedError } from "../../base/index.ts";
+import { createServer } from "node:http";
+import { type AddressInfo, createServer as createTcpServer } from "node:net";
+import { type Clock, CodedError, type KnownRepository, startDeadline } from "../../base/index.ts";
 import { readPersistedHost } from "../../cluster/index.ts";
 import type { Config, ListenAddress } from "../../config/index.ts";
-import type { LoadBalancer } from "../../db/index.ts";
-import { type RoleEndpointOptions, roleEndpoints, rolePaths } from "../../db/index.ts";
+import { type LoadBalancer, type RoleEndpointOptions, roleEndpoints, rolePaths } from "../../db/index.ts";
 import { createRpcServer, type RpcServer, rpcNamesOf, type ServiceMap } from "../../grpc/server/index.ts";
-import { createServices, tokenAfterChange } from "../../grpc/services/index.ts";
-import type { GatewayDeps } from "../../http/server/index.ts";
-import { createGateway, type Gateway } from "../../http/server/index.ts";
-import type { Logger } from "../../observability/index.ts";
-import type { Pipeline } from "../../policy/admission/index.ts";
+import { createServices, type ServicesDeps, tokenAfterChange } from "../../grpc/services/index.ts";
+import { createApi } from "../../http/api/index.ts";
+import { createGateway, type Gateway, type GatewayDeps } from "../../http/server/index.ts";
+import type { WebSite } from "../../http/site/index.ts";
+import { createPages, LastCommits, TextRenderer } from "../../http/ui/index.ts";
+import type { Logger, MetricsRegistry } from "../../observability/index.ts";
+import { Pipeline, type PipelineDeps } from "../../policy/admission/index.ts";
 import { createGrpcAccess } from "../../policy/auth/index.ts";
 import type { CallLimitsOptions } from "../../policy/limits/index.ts";
 import { ReadSpread } from "../../routing/index.ts";
@@ -20,13 +21,19 @@ import { type ListenerFacts, notReadyReason } from "../node-facts.ts";
 import type { NodeMode } from "../node-mode.ts";
 import type { NodeParts } from "../node-parts.ts";
 import type { NodeServices } from "../open-services.ts";
+import { ClusterOverview } from "../overview/cluster-overview.ts";
 import { Advertisement } from "./advertisement.ts";
-import { createPipeline } from "./create-pipeline.ts";
 import { listenOnFree, type WantedAddress } from "./free-port.ts";
-import { openMetricsListener } from "./metrics-listener.ts";
 import { OwnHost } from "./own-host.ts";
 import { prepareSocketPath } from "./unix-socket.ts";
-import { createWebSites } from "./web-sites.ts";
+
+interface Deps extends Omit<PipelineDeps, "exists"> {
+  readonly repositories: ServicesDeps["repositories"];
+  readonly clock: Clock;
+}
+
+/** With stale reads, a lookup waits no longer for the object store than a read does. */
+const staleLookupMs = 3000;
 
 /** The configured address; if no port is configured, with the port of the last start. */
 export function wantedAddress(configured: ListenAddress, persistedPort: number | undefined, avoid: ReadonlySet<number>): WantedAddress {
@@ -221,4 +228,59 @@ function warnOfUnusedLimits({ concurrency, rates }: CallLimitsOptions, services:
   const served = new Set(rpcNamesOf(services));
   const unused = new Set([...concurrency, ...rates].map(({ method }) => method).filter((method) => !served.has(method)));
   if (unused.size > 0) logger.warn("some limits have no effect, because this node does not serve their RPCs", { rpcs: [...unused] });
+}
+
+/** The pipeline that both listeners share. */
+function createPipeline(config: Config, { repositories, limits, audit, clock }: Deps): Pipeline {
+  const lookUp = async (name: KnownRepository, signal: AbortSignal) =>
+    name.id === undefined ? await repositories().exists(name, signal) : (await repositories().generations?.idOf(name, signal)) === name.id;
+  const lookUpBriefly = async (name: KnownRepository, signal: AbortSignal) => {
+    using deadline = startDeadline(clock, staleLookupMs, signal);
+    try {
+      return await lookUp(name, deadline.signal);
+    } catch (cause) {
+      if (signal.aborted || !deadline.signal.aborted) throw cause;
+      throw new CodedError("store_unavailable", "the object store timed out", {}, { retryAfterMs: 2000, cause });
+    }
+  };
+  return new Pipeline({ limits, audit, exists: config.objectStorage.onOutage === "stale" ? lookUpBriefly : lookUp });
+}
+
+/** Serves `/metrics` on a separate port. Errors: `failed_precondition` if the port is in use. */
+async function openMetricsListener(address: ListenAddress, metrics: MetricsRegistry): Promise<AsyncDisposable> {
+  const server = createServer({ requestTimeout: 30_000 }, (request, response) => {
+    if (request.method !== "GET" || request.url !== "/metrics") {
+      response.writeHead(404, { "Content-Type": "text/plain" }).end("only GET /metrics is here\n");
+      return;
+    }
+    metrics.expose().then(
+      (page) => response.writeHead(200, { "Content-Type": metrics.contentType }).end(page),
+      () => response.writeHead(500).end(),
+    );
+  });
+  await listenOnFree("prometheus", address, new Set(), async (host, port) => {
+    server.listen({ host, port });
+    await once(server, "listening");
+  });
+  return {
+    [Symbol.asyncDispose]: async () => {
+      server.close();
+      server.closeAllConnections();
+      await once(server, "close");
+    },
+  };
+}
+
+/** What the HTTP listener serves besides git, in routing order: the first match wins. */
+function createWebSites({ auth }: Pick<Config, "auth">, parts: NodeParts, services: NodeServices): readonly WebSite[] {
+  const { tls, closing, clock, random, logger, tasks } = parts;
+  const { repositories, lfs, storageNames, memory } = services;
+  const text = closing.use("text renderer", new TextRenderer({}, { clock, logger }), disposeAsync);
+  const lastCommits = closing.use("last commits", new LastCommits({ repositories, clock, logger, tasks }), disposeAsync);
+  const cluster = new ClusterOverview({ token: auth.token, tls: tls.forCalls }, { services, clock, tasks });
+  closing.use("cluster overview", cluster, disposeAsync);
+  return [
+    createApi({ repositories, lfs, storageNames, clock, memory }),
+    createPages({ repositories, lfs, storageNames, cluster, text, lastCommits, clock, random, logger }),
+  ];
 }

@@ -1,14 +1,13 @@
 import type { Clock, RepositoryName } from "../../base/index.ts";
 import { grpcPeerOf, type PeerCredentials, peerClient } from "../../cluster/index.ts";
 import { nodeStatus, type ServicesDeps } from "../../grpc/services/index.ts";
-import type { ClusterSnapshot, ClusterStatusSource, NodeReport, RepositoryOwners } from "../../http/ui/index.ts";
+import type { ClusterNode, ClusterSnapshot, ClusterStatusSource, NodeReport, RepositoryOwners } from "../../http/ui/index.ts";
+import type { StatusResponse } from "../../proto/gen/gitaly_gossip/v1/StatusResponse.ts";
 import type { Ring } from "../../ring/index.ts";
-import { explainOwners, gainedOwners, type MemberInfo, ringWithout } from "../../routing/index.ts";
+import { explainOwners, fullNote, gainedOwners, type MemberInfo, ringWithout } from "../../routing/index.ts";
 import type { MonitorDeps } from "../../tasks/index.ts";
-import { clusterNode, standaloneNode } from "./cluster-node.ts";
 import { MemberLog } from "./member-log.ts";
-import { MemberReports } from "./member-reports.ts";
-import { reportOf } from "./report-of.ts";
+import { MemberReports, type PollResult } from "./member-reports.ts";
 import { RingShares } from "./ring-shares.ts";
 
 export interface ClusterOverviewDeps extends MonitorDeps {
@@ -92,4 +91,55 @@ export class ClusterOverview implements ClusterStatusSource, AsyncDisposable {
     if (!this.#shares?.isFor(ring)) this.#shares = new RingShares(ring);
     return this.#shares;
   }
+}
+
+/** Combines what is known about a member. */
+function clusterNode(member: MemberInfo, result: PollResult<NodeReport> | undefined, shares: RingShares): ClusterNode {
+  const { name, status, httpUrl, zone, version, weight, loadPercent } = member;
+  return {
+    name,
+    status,
+    httpUrl,
+    zone,
+    version,
+    weight,
+    loadPercent,
+    note: fullNote(member),
+    share: shares.shares.get(name) ?? 0,
+    nextShare: status === "warming" && weight > 0 ? shares.nextShare({ name, weight, zone }) : undefined,
+    isResponding: result?.isResponding,
+    report: result?.report,
+  };
+}
+
+function standaloneNode(own: StatusResponse): ClusterNode {
+  const { node = "", state = "", version = "", storages = [] } = own;
+  return {
+    name: node,
+    status: state,
+    httpUrl: storages[0]?.httpUrl ?? "",
+    version,
+    zone: "",
+    weight: 0,
+    loadPercent: undefined,
+    note: "",
+    share: 0,
+    nextShare: undefined,
+    isResponding: true,
+    report: reportOf(own),
+  };
+}
+
+/** Converts a node's status response to a report. */
+function reportOf(status: StatusResponse): NodeReport {
+  const { ringFingerprint = "", uptimeSeconds, cacheBytes, disks = [], checks = [], drain } = status;
+  return {
+    ringFingerprint,
+    uptimeSeconds: Number(uptimeSeconds),
+    cacheBytes: Number(cacheBytes),
+    // Nodes of older versions do not report disks.
+    disks: disks.map(({ name = "", roomBytes, sizeBytes }) => ({ name, roomBytes: Number(roomBytes), sizeBytes: Number(sizeBytes) })),
+    checks: checks.map(({ name = "", ok = false, message = "" }) => ({ name, ok, message })),
+    drain: drain ? { step: String(drain.step), runningCalls: drain.runningCalls ?? 0 } : undefined,
+  };
 }

@@ -1,7 +1,19 @@
-import { type Clock, CodedError, type Random, randomHex, runInSlices, startDeadline } from "../../base/index.ts";
+import { type Clock, CodedError, type Random, randomHex, runInSlices, type Steps, startDeadline } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Counter, Histogram, Logger, Metrics } from "../../observability/index.ts";
-import { checkSameTargets, initialHead, type RefStack, type RefUpdate } from "../../refs/index.ts";
+import {
+  checkSameTargets,
+  initialHead,
+  mergeUpdates,
+  RefOverlay,
+  type RefResult,
+  type RefSnapshot,
+  type RefStack,
+  type RefUpdate,
+  type SymbolicRefs,
+  type UpdatesToMerge,
+  zeroOid,
+} from "../../refs/index.ts";
 import type { HeldRefs, RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
 import type { TableMerge } from "../artifacts/table-merge.ts";
@@ -12,8 +24,17 @@ import { idByteCount } from "../records/keys.ts";
 import { fillSlot, type RecordEncoder, type SlotLeases, type SlotOutcome, type SlotRecord } from "../records/slot.ts";
 import { successor, type Transaction } from "../records/successor.ts";
 import { commitTimeoutError, withCommitTimeout } from "./commit-timeout.ts";
-import { type MergedGroup, mergeGroup } from "./merge.ts";
 import type { PushMember } from "./push-member.ts";
+
+interface MergedGroup {
+  readonly pushes: readonly { readonly results: readonly RefResult[]; readonly changes: boolean }[];
+  /** The combined changes of all pushes, with the old values that `refs` has. */
+  readonly changes: readonly RefUpdate[];
+  /** Those that no push has deleted. */
+  readonly symbolicRefs: SymbolicRefs;
+  /** Whether the pushes change nothing. */
+  readonly isEmpty: boolean;
+}
 
 /** The metrics of commits. */
 interface StorageMetrics {
@@ -254,4 +275,20 @@ export function storageMetrics(metrics: Metrics): StorageMetrics {
     racesLost: metrics.counter("gitaly_storage_races_lost_total", "Generation writes that lost to a concurrent writer."),
     groupSize: metrics.histogram("gitaly_storage_commit_group_size", "Pushes committed by one generation.", [], [1, 2, 4, 8, 16, 32, 64]),
   };
+}
+
+/** Applies pushes to refs, in order. Pure. */
+export function* mergeGroup(
+  { refs, symbolicRefs, objectFormat }: Omit<RefSnapshot, "head">,
+  pushes: readonly UpdatesToMerge[],
+): Steps<MergedGroup> {
+  const overlay = new RefOverlay(refs, zeroOid(objectFormat), symbolicRefs);
+  const merged: MergedGroup["pushes"][number][] = [];
+  for (const push of pushes) {
+    const { results, applied } = yield* mergeUpdates(overlay, objectFormat, push);
+    merged.push({ results, changes: applied > 0 });
+  }
+  const changes = yield* overlay.changes();
+  const isEmpty = changes.length === 0 && overlay.symbolicRefs === symbolicRefs;
+  return { pushes: merged, changes, symbolicRefs: overlay.symbolicRefs, isEmpty };
 }

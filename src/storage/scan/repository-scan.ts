@@ -1,10 +1,14 @@
 import { CodedError, Mutex } from "../../base/index.ts";
-import { listPages } from "../../objectstore/index.ts";
+import { listPages, type ObjectStore } from "../../objectstore/index.ts";
+import type { Logger } from "../../observability/index.ts";
 import type { ArtifactDeps } from "../artifacts/artifacts.ts";
 import { RefTables } from "../artifacts/ref-tables.ts";
+import { isUnreadable } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import { GenerationReader } from "../records/generation-reader.ts";
 import { decodeRepositoryPath, encodeRepositoryPath, repositoriesPrefix } from "../records/keys.ts";
+
+const concurrency = 16;
 
 /** Generations whose ref tables are larger are counted one at a time, because the tables are read into memory. */
 const maxConcurrentTableBytes = 4 * 1024 * 1024;
@@ -74,5 +78,33 @@ export class RepositoryScan {
     };
     const tableBytes = generation.refTables.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
     return await (tableBytes > maxConcurrentTableBytes ? this.#largeCounts.run(count, signal) : count());
+  }
+}
+
+/** Paths of all repositories whose newest generation is live. A record that cannot be read is logged and left out. */
+export async function* listPaths(
+  deps: { store: ObjectStore; reader: GenerationReader; logger: Logger },
+  signal: AbortSignal,
+): AsyncGenerator<string> {
+  for await (const page of listPages(deps.store, { prefix: repositoriesPrefix, delimiter: "/" }, signal)) {
+    for (let at = 0; at < page.prefixes.length; at += concurrency) {
+      const names = page.prefixes.slice(at, at + concurrency).map((prefix) => prefix.slice(repositoriesPrefix.length, -1));
+      const found = await Promise.all(names.map((name) => readNewest(deps, name, signal)));
+      for (const generation of found) if (generation?.state === "live") yield generation.path;
+    }
+  }
+}
+
+async function readNewest(
+  { reader, logger }: { reader: GenerationReader; logger: Logger },
+  encodedPath: string,
+  signal: AbortSignal,
+): Promise<Generation | undefined> {
+  try {
+    return await reader.newestOfEncoded(encodedPath, signal);
+  } catch (error) {
+    if (!isUnreadable(error)) throw error;
+    logger.error("a repository is left out of a listing: its newest record cannot be read", { key: encodedPath, error });
+    return undefined;
   }
 }

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
-import { compareVersions } from "../../../src/operations/read/refs/compare-versions.ts";
+import { compareVersions } from "../../../src/operations/read/refs/sort-refs.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "versions-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));

@@ -3,7 +3,7 @@ import { type Clock, systemClock } from "../../../src/base/index.ts";
 import { loadConfig } from "../../../src/config/index.ts";
 import { NodeTls, type TlsOptions } from "../../../src/network/index.ts";
 import { createMetrics, type Logger, silentLogger } from "../../../src/observability/index.ts";
-import { describeTls } from "../../../src/server/describe-tls.ts";
+import { describeTls } from "../../../src/server/describe-access.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
 import { noJitter } from "../../support/base/sim-random.ts";

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { markDataDir } from "../../../src/cluster/state/cluster-id-file.ts";
 import { loadConfig } from "../../../src/config/index.ts";
-import { describeHttpAccess } from "../../../src/server/describe-http-access.ts";
+import { describeHttpAccess } from "../../../src/server/describe-access.ts";
 import { runChecks } from "../../../src/server/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { configInput } from "../../support/config/config-input.ts";

@@ -3,7 +3,7 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { completeConfig, loadConfig, showConfig } from "../../../src/config/index.ts";
-import { describeHttpAccess } from "../../../src/server/describe-http-access.ts";
+import { describeHttpAccess } from "../../../src/server/describe-access.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { configInput, problemsOf } from "../../support/config/config-input.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { GossipOrder } from "../../../src/gossip/gossip-order.ts";
+import { GossipOrder } from "../../../src/gossip/gossip-rounds.ts";
 
 const namesOf = (count: number) => Array.from({ length: count }, (_, i) => `n${String(i).padStart(4, "0")}`);
 

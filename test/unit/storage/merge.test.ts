@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { runSteps } from "../../../src/base/index.ts";
 import { applyUpdates, emptyRefTable, type RefResult, type RefUpdate, type RefView, type SymbolicRefs } from "../../../src/refs/index.ts";
-import { mergeGroup as mergeSteps } from "../../../src/storage/commit/merge.ts";
+import { mergeGroup as mergeSteps } from "../../../src/storage/commit/group-commit.ts";
 
 const mergeGroup = (...given: Parameters<typeof mergeSteps>) => runSteps(mergeSteps(...given));
 

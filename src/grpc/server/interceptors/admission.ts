@@ -1,12 +1,24 @@
 import { CodedError } from "../../../base/index.ts";
-import { gitNames, type IncomingRequest, type Pipeline } from "../../../policy/admission/index.ts";
+import { gitNames, type IncomingRequest, type Pipeline, type RoutePolicy } from "../../../policy/admission/index.ts";
 import type { HttpAccess } from "../../../policy/auth/index.ts";
 import type { Repository__Output } from "../../../proto/gen/gitaly/Repository.ts";
 import type { AcquireCallPermit } from "../call-permits.ts";
-import { lfsAuthentication, namesRepository, policyOf, servesSshUsers } from "../call-policy.ts";
 import { callerOf, sshUserOf, untrustedCaller, userIn } from "../caller-of.ts";
 import type { CallStep, Interceptor, Router, RpcMethod } from "../server-call.ts";
 import { targetOf, targetRepository } from "../target-repository.ts";
+
+const gitServices: ReadonlySet<string> = new Set(["gitaly.SmartHTTPService", "gitaly.SSHService"]);
+
+/** The method with which `gitaly ssh-shell` gets a token for git-lfs. Its request says which access it wants. */
+const lfsAuthentication = "gitaly_gossip.v1.ClusterService/AuthenticateLargeFiles";
+
+/** Where the .proto files do not tell the policy. */
+const exceptions: Readonly<Record<string, Partial<RoutePolicy>>> = {
+  "gitaly.SmartHTTPService/InfoRefsReceivePack": { access: "write" },
+  // Its ref advertisement has a line of its own, as over HTTP.
+  "gitaly.SSHService/SSHReceivePack": { audit: "request" },
+  [lfsAuthentication]: { audit: "change" },
+};
 
 export interface AdmissionDeps {
   readonly pipeline: Pipeline;
@@ -87,4 +99,20 @@ export function admission({ pipeline, storageNames, admitSshUser, router, permit
       });
     };
   };
+}
+
+/** The policy of an RPC, from its options in the .proto files. Of the reads, only git's are audited. */
+function policyOf({ name, service, route: { kind, target, intercepted } }: RpcMethod): RoutePolicy {
+  const audit = kind === "write" ? "change" : gitServices.has(service) ? "request" : "none";
+  return { access: kind, limitKey: name, routed: target !== undefined && !intercepted, audit, ...exceptions[name] };
+}
+
+/** Whether a method without a target, which any node serves, is authorized or limited by the field `repository` of its request. */
+function namesRepository({ name, service, route }: RpcMethod): boolean {
+  return name === lfsAuthentication || (service === "gitaly_gossip.v1.ClusterService" && route.kind === "write");
+}
+
+/** Whether `gitaly ssh-shell` calls the method on behalf of a user. */
+function servesSshUsers({ name, service }: RpcMethod): boolean {
+  return service === "gitaly.SSHService" || name === lfsAuthentication;
 }

@@ -1,14 +1,20 @@
 import type { ClientHttp2Session, OutgoingHttpHeaders } from "node:http2";
 import type { Socket } from "node:net";
 import { status } from "@grpc/grpc-js";
-import { abortable, CodedError } from "../../../base/index.ts";
+import { abortable, CodedError, Semaphore } from "../../../base/index.ts";
+import type { Metrics } from "../../../observability/index.ts";
+import type { LimitOptions } from "../call-permits.ts";
 import { openSidechannel } from "../handler-context.ts";
+import type { RedirectDeps } from "../redirect.ts";
 import { interruptionError, type RunningCall } from "../running-call.ts";
 import { metadataText } from "../server-call.ts";
 import { dial, openSession, type Peer, type RelayDeps } from "./peer-connection.ts";
 import { type RelayOutcome, relayCall } from "./relayed-call.ts";
 import { SharedSessions } from "./shared-sessions.ts";
 import { SidechannelBridge } from "./sidechannel-bridge.ts";
+
+/** Each owner that drops packets costs a connect timeout. */
+const maxAttempts = 2;
 
 /** Marks a relayed call, which is never relayed again. Its value is the client's address. */
 export const relayedKey = "gitaly-relayed";
@@ -126,4 +132,21 @@ function connectionLostError({ name }: Peer, isRead: boolean, cause: unknown): C
   return isRead
     ? new CodedError("node_unavailable", `the relayed call to node ${name} failed`, { node: name }, { cause })
     : new CodedError("outcome_unknown", `the relayed call to node ${name} failed; fetch and compare`, { node: name }, { cause });
+}
+
+/** Relays calls to the owners of their repositories. Uses separate permits: a relayed call must not hold one that its callbacks need. */
+export function relayToOwners(
+  options: LimitOptions,
+  deps: { readonly relay: Relay; readonly metrics: Metrics },
+): RedirectDeps["relayToOwners"] {
+  const permits = new Semaphore(options.maxConcurrentCalls, options.maxQueuedCalls);
+  const fallbacks = deps.metrics.counter("gitaly_cluster_relay_fallbacks_total", "Calls served locally because no owner took the relay.");
+  return async (call, owners) => {
+    using _permit = await permits.acquire(call.signal);
+    for (const owner of owners.filter(({ status }) => status === "ready").slice(0, maxAttempts)) {
+      if (await deps.relay.through(owner, call as RunningCall)) return true;
+    }
+    fallbacks.add();
+    return false;
+  };
 }

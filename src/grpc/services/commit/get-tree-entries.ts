@@ -12,6 +12,7 @@ import {
 } from "../../../operations/read/index.ts";
 import type { GetTreeEntriesRequest__Output } from "../../../proto/gen/gitaly/GetTreeEntriesRequest.ts";
 import type { GetTreeEntriesResponse } from "../../../proto/gen/gitaly/GetTreeEntriesResponse.ts";
+import type { GitCommit } from "../../../proto/gen/gitaly/GitCommit.ts";
 import type { PaginationParameter__Output } from "../../../proto/gen/gitaly/PaginationParameter.ts";
 import type { TreeEntry } from "../../../proto/gen/gitaly/TreeEntry.ts";
 import { checkRevision } from "../../../refs/index.ts";
@@ -19,9 +20,26 @@ import { openForRead, type RepositoryVersion } from "../../../repository/index.t
 import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
 import { chunked } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { commitBytes } from "./commit-groups.ts";
-import { lastCommitsOf } from "./entries-last-commits.ts";
-import { readTreePageToken, type TreePageToken, writeTreePageToken } from "./tree-page-token.ts";
+import { commitBytes, readGitCommits } from "./commit-groups.ts";
+
+/** Where the last commits are searched. */
+interface History {
+  readonly version: RepositoryVersion;
+  /** The repository's cache key. */
+  readonly repository: string;
+  readonly commitOid: string;
+}
+
+/** Bounds the JSON that is parsed. A path of 40,000 bytes fits in any encoding. */
+const maxTokenLength = 512 * 1024;
+
+/** Where a page of a tree's listing begins. */
+interface TreePageToken {
+  /** The entry before the page: its path, or its object in tokens of Gitaly before 17. */
+  readonly after: { readonly path: ByteString } | { readonly oid: string };
+  /** The tree of the first page. Later pages list the same one, regardless of concurrent pushes. */
+  readonly treeOid?: string;
+}
 
 type Request = GetTreeEntriesRequest__Output;
 
@@ -158,4 +176,58 @@ function sizeOf({ oid = "", path, flatPath, commitOid = "", lastCommit }: TreeEn
     3 * commitOid.length +
     overheadBytes
   );
+}
+
+/** The last commit that changed each of these paths, which may lie in different directories. */
+async function lastCommitsOf(
+  cache: LastCommitsCache,
+  { version, repository, commitOid }: History,
+  paths: readonly ByteString[],
+  signal: AbortSignal,
+): Promise<ReadonlyMap<ByteString, GitCommit | undefined>> {
+  const namesByDir = new Map<ByteString, ByteString[]>();
+  for (const path of paths) {
+    const dir = path.slice(0, path.lastIndexOf("/") + 1);
+    const names = namesByDir.get(dir) ?? [];
+    names.push(path.slice(dir.length));
+    namesByDir.set(dir, names);
+  }
+  const oids = new Map<ByteString, string>();
+  for (const [dir, names] of namesByDir) {
+    const found = await cache.find(version, repository, { commitOid, directory: dir.slice(0, -1), names }, signal);
+    for (const name of names) if (found.has(name)) oids.set(dir + name, found.get(name) as string);
+  }
+  const commits = new Map<string | undefined, GitCommit>();
+  for await (const part of readGitCommits(version, [[...new Set(oids.values())]], signal)) {
+    for (const commit of part) commits.set(commit.id, commit);
+  }
+  return new Map(Array.from(oids, ([path, oid]) => [path, commits.get(oid)]));
+}
+
+/** Writes a token as Gitaly does. JSON cannot hold a name that is not UTF-8, which gets a field of its own. */
+export function writeTreePageToken(path: ByteString, treeOid: string): string {
+  const bytes = Buffer.from(path, "latin1");
+  const text = bytes.toString("utf8");
+  const exact = Buffer.from(text, "utf8").equals(bytes) ? {} : { path_hex: bytes.toString("hex") };
+  return Buffer.from(JSON.stringify({ file_name: text, tree_oid: treeOid, ...exact })).toString("base64");
+}
+
+/** Reads any token: what is not Gitaly's JSON is an object id. Errors: `invalid_argument` if it is too long. */
+export function readTreePageToken(token: string): TreePageToken {
+  if (token.length > maxTokenLength)
+    throw new CodedError("invalid_argument", `the page token is too long: it may have at most ${maxTokenLength} characters`);
+  try {
+    const fields: unknown = JSON.parse(Buffer.from(token, "base64").toString("utf8"));
+    if (typeof fields === "object" && fields !== null) {
+      const { file_name: name, tree_oid: treeOid, path_hex: hex } = fields as Record<string, unknown>;
+      const bytes = typeof hex === "string" ? Buffer.from(hex, "hex") : Buffer.from(String(name ?? ""), "utf8");
+      return {
+        after: { path: bytes.toString("latin1") },
+        ...(typeof treeOid === "string" && /^[0-9a-f]{40,64}$/.test(treeOid) && { treeOid }),
+      };
+    }
+  } catch {
+    // Not JSON, so an object id.
+  }
+  return { after: { oid: token } };
 }

@@ -1,14 +1,31 @@
 import { type ByteString, CodedError, forEachInSlices, type MemoryReservation, type RepositoryName } from "../../../base/index.ts";
 import type { UpdateReferencesRequest__Output } from "../../../proto/gen/gitaly/UpdateReferencesRequest.ts";
 import type { UpdateReferencesResponse } from "../../../proto/gen/gitaly/UpdateReferencesResponse.ts";
-import { isZeroOid, type ObjectFormat, type RefSnapshot, refNameExcess } from "../../../refs/index.ts";
+import { isRefName, isZeroOid, type ObjectFormat, type RefSnapshot, refNameExcess } from "../../../refs/index.ts";
 import { RefRefused, type WantedRef, writeRefs } from "../../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { objectIdProblem } from "../object-id.ts";
 import { refProblemTexts, tryAgainMessage } from "../ref-problem-texts.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { brokenRefRule } from "./ref-rule.ts";
+
+/** The first rule that a name breaks is reported to the client, in Gitaly's wording. */
+const rules: readonly (readonly [RegExp, string])[] = [
+  [/^HEAD$/, "HEAD reference not allowed"],
+  [/^(?!refs\/)/, "reference is not fully qualified"],
+  [/^refs\/$/, "refs/ is not a valid reference"],
+  [/\/$/, "reference must not end with slash"],
+  [/\.$/, "reference must not end with dot"],
+  [/\.\./, "reference must not contain double dots"],
+  [/@\{/, "reference must not contain @{"],
+  [/[ \t\n]/, "reference must not contain space characters"],
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: git forbids them
+  [/[\x00-\x1f]/, "reference must not contain control characters"],
+  [/[:?[\\^~*\x7f]/, "reference must not contain special characters"],
+  [/\/\//, "empty component is not allowed"],
+  [/\/\./, "component must not start with dot"],
+  [/\.lock(?:\/|$)/, "component must not end with .lock"],
+];
 
 type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "memory">;
 type Update = UpdateReferencesRequest__Output["updates"][number];
@@ -106,4 +123,11 @@ function throwGitalyError(error: unknown): never {
   // Concurrent writers kept changing the ref.
   if (problem === "elsewhere" || problem === "exists") throw new CodedError("conflict", tryAgainMessage, fields);
   throw new CodedError("failed_precondition", refProblemTexts[problem], fields);
+}
+
+/** The rule that `name` breaks as a full ref name. Undefined if it is valid. */
+function brokenRefRule(name: ByteString): string | undefined {
+  const broken = rules.find(([pattern]) => pattern.test(name));
+  if (broken) return broken[1];
+  return isRefName(name, true) ? undefined : "reference is too long";
 }

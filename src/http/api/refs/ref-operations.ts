@@ -1,16 +1,25 @@
 import { z } from "zod";
+import { afterPollPhase, type ByteString } from "../../../base/index.ts";
 import { readPolicy, writePolicy } from "../../../policy/admission/index.ts";
 import { type RefEntry, zeroOid } from "../../../refs/index.ts";
 import { openForRead, openForWrite, type RepositoryVersion } from "../../../repository/index.ts";
 import { ApiError } from "../api-error.ts";
 import { jsonResponse } from "../json-response.ts";
-import { nameDoc } from "../name-filter.ts";
+import { nameDoc, nameFilter } from "../name-filter.ts";
 import { type Operation, operation } from "../operation.ts";
 import { pageHeaders, pageQuery, pageResponse } from "../page.ts";
 import { oidSchema } from "../schemas/commit.ts";
 import { changeRef } from "./change-ref.ts";
-import { readRefs } from "./read-refs.ts";
 import { type RefKind, refAt, targetOf } from "./ref-kind.ts";
+
+/** Yields to the event loop after this many names. */
+const namesPerYield = 4096;
+
+interface RefQuery {
+  readonly limit: number;
+  readonly cursor?: string | undefined;
+  readonly name?: string | undefined;
+}
 
 /** Branches or tags, with their response format. */
 export interface DescribedKind extends RefKind {
@@ -89,4 +98,26 @@ export function deleteRef(kind: DescribedKind): Operation {
 function checkTarget({ oid }: RefEntry, expected: string | undefined): void {
   if (expected === undefined || expected === oid) return;
   throw new ApiError(409, "the ref is not at the expected id; read it again before you retry", { details: { target: oid } });
+}
+
+/** One page of the refs whose names start with `prefix`, and the cursor of the next page. */
+async function readRefs(
+  { refs }: Pick<RepositoryVersion, "refs">,
+  prefix: ByteString,
+  { limit, cursor = "", name }: RefQuery,
+): Promise<{ readonly found: readonly RefEntry[]; readonly next: string | undefined }> {
+  const after = prefix + Buffer.from(cursor, "base64url").toString("latin1");
+  const isWanted = nameFilter(name);
+  const found: RefEntry[] = [];
+  let seen = 0;
+  for (const ref of refs.withPrefix(prefix)) {
+    if (++seen % namesPerYield === 0) await afterPollPhase();
+    if (ref.name <= after || !isWanted(ref.name.slice(prefix.length))) continue;
+    if (found.length === limit) {
+      const last = found.at(-1)?.name.slice(prefix.length) ?? "";
+      return { found, next: Buffer.from(last, "latin1").toString("base64url") };
+    }
+    found.push(ref);
+  }
+  return { found, next: undefined };
 }

@@ -8,7 +8,7 @@ import { documentResponse } from "../layout/document.tsx";
 import { GitCommands } from "../layout/git-commands.tsx";
 import { linkedRepository, pageUrl } from "../layout/page-url.ts";
 import { withTimeLimit } from "../layout/with-time-limit.ts";
-import type { PagesDeps } from "../pages-deps.ts";
+import type { PagesDeps } from "../page.ts";
 import { storageOf } from "./storage-of.ts";
 
 interface NewRepositoryProps {

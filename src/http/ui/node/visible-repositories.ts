@@ -2,7 +2,7 @@ import { CodedError } from "../../../base/index.ts";
 import { mapAhead } from "../../../operations/read/index.ts";
 import type { RepositoryInfo } from "../../../repository/index.ts";
 import type { WebRequest } from "../../site/index.ts";
-import type { PagesDeps } from "../pages-deps.ts";
+import type { PagesDeps } from "../page.ts";
 
 /** A page of the repositories that the caller may read. */
 export interface VisibleRepositories {

@@ -3,8 +3,7 @@ import { openForRead } from "../../../repository/index.ts";
 import type { WebRequest, WebResponse } from "../../site/index.ts";
 import { documentResponse } from "../layout/document.tsx";
 import { OwnersView } from "../node/owners-view.tsx";
-import type { Pages } from "../page.ts";
-import type { PagesDeps } from "../pages-deps.ts";
+import type { Pages, PagesDeps } from "../page.ts";
 import { RepositoryFrame } from "./repository-frame.tsx";
 import { repositoryOf } from "./repository-view.ts";
 

@@ -1,6 +1,12 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
 import { checkRevision } from "../../../refs/index.ts";
-import { splitRevisionPath } from "./revision-path.ts";
+
+/** The parts of `REVISION:PATH`. */
+interface RevisionPath {
+  readonly revision: ByteString;
+  /** Undefined without a colon, "" for the root of the tree. */
+  readonly path: ByteString | undefined;
+}
 
 /** Options that may appear among revisions: they expand to many revisions, or negate them. */
 const pseudoRevision = /^--(?:all|not|alternate-refs|branches(?:=.*)?|tags(?:=.*)?|glob=.*)$/s;
@@ -23,4 +29,10 @@ export function checkRevisions(revisions: readonly ByteString[], options: { read
       checkRevision(splitRevisionPath(revision).revision);
     }
   }
+}
+
+/** Splits text at its first colon, which no revision contains. */
+export function splitRevisionPath(text: ByteString): RevisionPath {
+  const colon = text.indexOf(":");
+  return colon === -1 ? { revision: text, path: undefined } : { revision: text.slice(0, colon), path: text.slice(colon + 1) };
 }

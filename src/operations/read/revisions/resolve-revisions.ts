@@ -2,8 +2,7 @@ import { type ByteString, CodedError, forEachInSlices, nextSlice, Slices, trimTr
 import { maxRefNameBytes, oidLength, resolveRevision } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { compileGlob } from "../refs/glob.ts";
-import { isPseudoRevision } from "./check-revisions.ts";
-import { splitRevisionPath } from "./revision-path.ts";
+import { isPseudoRevision, splitRevisionPath } from "./check-revisions.ts";
 
 type Version = Pick<RepositoryVersion, "refs" | "head" | "objectFormat" | "symbolicRefs" | "describeObject">;
 

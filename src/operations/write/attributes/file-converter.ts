@@ -2,7 +2,9 @@ import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import {
   type ByteString,
+  CodedError,
   decodeLfsPointer,
+  displayText,
   encodeLfsPointer,
   lfsPointerCutoffBytes,
   nextSlice,
@@ -16,12 +18,48 @@ import { isRegularFile } from "../files/file-mode.ts";
 import type { NewContent, NewContents } from "../files/new-contents.ts";
 import { TreeDraft } from "../files/tree-draft.ts";
 import type { LfsWriter } from "../lfs/lfs-writer.ts";
-import { AttributeRefused } from "./attribute-refused.ts";
-import { type Conversion, conversionOf, isVerbatim } from "./conversion.ts";
 import { isEncodable } from "./encodable.ts";
 import { type Blob, contentOf, PendingBlobs } from "./pending-blobs.ts";
 import { convertText, textStats } from "./text-content.ts";
 import { treeAttributes } from "./tree-attributes.ts";
+
+const messages = {
+  filter: ".gitattributes selects a filter for this path that the server cannot run; commit the file from a clone",
+  encoding:
+    ".gitattributes sets working-tree-encoding for this path, so git stores it as UTF-8; send the content as UTF-8, with only characters of that encoding",
+  "other LFS server":
+    ".gitattributes selects filter=lfs for this path, and .lfsconfig names the LFS server; upload the object there and commit its pointer",
+  "moved pointer": "the file is in LFS, and .gitattributes does not select filter=lfs for its new path; send its content with the move",
+} as const;
+
+/** A file cannot be committed as its attributes demand. */
+export class AttributeRefused extends CodedError {
+  readonly path: ByteString;
+
+  constructor(problem: keyof typeof messages, path: ByteString) {
+    super("failed_precondition", messages[problem], { path: displayText(path.slice(0, 200)) });
+    this.path = path;
+  }
+}
+
+/** How `git add` converts a file, according to its attributes. */
+interface Conversion {
+  /** The name of the filter driver. */
+  readonly filter: ByteString | undefined;
+  /** The `working-tree-encoding`, unless it is UTF-8. */
+  readonly encoding: ByteString | undefined;
+  /** Whether CRLF becomes LF. `auto`: only in content that looks like text. */
+  readonly text: boolean | "auto";
+  /** Whether `$Id: …$` becomes `$Id$`. */
+  readonly ident: boolean;
+}
+
+const textStates: ReadonlyMap<ByteString | undefined, Conversion["text"]> = new Map<ByteString, Conversion["text"]>([
+  ["set", true],
+  ["input", true],
+  ["unset", false],
+  ["auto", "auto"],
+]);
 
 /** Where converted content goes. */
 export interface ConversionOutput {
@@ -145,4 +183,26 @@ function originsOf(changes: readonly FileChange[]): ReadonlyMap<ByteString, Byte
 
 async function isPointer(blob: Blob): Promise<boolean> {
   return blob.sizeBytes < lfsPointerCutoffBytes && decodeLfsPointer(await contentOf(blob)) !== undefined;
+}
+
+/** The conversion for a path with these attributes. */
+function conversionOf(attributes: ReadonlyMap<ByteString, ByteString>): Conversion {
+  const value = (name: string) => {
+    const state = attributes.get(name);
+    return state === "set" || state === "unset" || state === "" ? undefined : state;
+  };
+  const encoding = value("working-tree-encoding");
+  const hasEol = value("eol") === "lf" || value("eol") === "crlf";
+  return {
+    filter: value("filter"),
+    encoding: /^utf-?8$/i.test(encoding ?? "") ? undefined : encoding,
+    // `crlf` is the former name of `text`.
+    text: textStates.get(attributes.get("text")) ?? textStates.get(attributes.get("crlf")) ?? hasEol,
+    ident: attributes.get("ident") === "set",
+  };
+}
+
+/** Whether `git add` stores any content as it is. */
+function isVerbatim({ filter, encoding, text, ident }: Conversion): boolean {
+  return filter === undefined && encoding === undefined && text === false && !ident;
 }

@@ -2,9 +2,10 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ByteString } from "../../../base/index.ts";
 import { readLines } from "../../../git/index.ts";
-import { commitObject } from "../commit-object.ts";
+import { commitObject, type SignableParts, signedCommit } from "../commit-object.ts";
 import type { Draft } from "../draft.ts";
 import type { Signature } from "../signature.ts";
+import { cleanTree } from "./merge-conflict.ts";
 import { type AttributeSource, mergeDriverRules } from "./merge-drivers.ts";
 import { type MergedTree, type MergeTreeOutput, parseMergeTreeOutput } from "./merge-tree-output.ts";
 
@@ -56,4 +57,17 @@ export async function mergeTrees(
     draft.add(commitObject({ tree, parents, author: nobody, committer: nobody, message: new Uint8Array() }));
   const parent = await commit(base);
   return await mergeHistories(draft, { ours: await commit(ours, parent), theirs: await commit(theirs, parent) }, signal);
+}
+
+/** The two commits to merge, and the fields of the merge commit. */
+export interface CommitsToMerge extends Omit<SignableParts, "tree" | "parents">, MergeSides {
+  /** Whether the new commit has only `ours` as its parent. Default false. */
+  readonly squash?: boolean;
+}
+
+/** Creates a merge commit, even if a fast-forward is possible. Returns its id. Errors: `MergeConflict`, `git_failed`. */
+export async function mergeCommits(draft: Draft, merge: CommitsToMerge, signal: AbortSignal): Promise<string> {
+  const { ours, theirs, squash = false } = merge;
+  const tree = cleanTree(await mergeHistories(draft, merge, signal));
+  return await draft.add(await signedCommit({ ...merge, tree, parents: squash ? [ours] : [ours, theirs] }, draft.objectFormat, signal));
 }

@@ -1,10 +1,9 @@
 import { CodedError } from "../../../base/index.ts";
 import { readLines } from "../../../git/index.ts";
-import { mergeBase } from "../../read/index.ts";
+import { mergeBase, parsePerson } from "../../read/index.ts";
 import { commitObject } from "../commit-object.ts";
 import type { Draft, DraftedCommit } from "../draft.ts";
 import type { Signature } from "../signature.ts";
-import { authorOf } from "./author-of.ts";
 import { MergeConflict } from "./merge-conflict.ts";
 import { applyChange } from "./pick-commit.ts";
 
@@ -60,4 +59,10 @@ async function commitsOf(draft: Draft, { upstream, branch, base }: CommitsToReba
     oids.push(...lines);
   }
   return oids;
+}
+
+/** A commit's author and date, for a new commit with the same changes. An invalid date, which git would reject, is replaced. */
+export function authorOf({ headers }: DraftedCommit): Signature {
+  const { name, email, seconds, timezone } = parsePerson(headers.first("author") ?? "");
+  return { name, email, date: `${seconds || 0} ${/^[+-]\d{4}$/.test(timezone) ? timezone : "+0000"}` };
 }

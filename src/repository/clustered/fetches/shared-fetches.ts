@@ -1,13 +1,13 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { join } from "node:path";
 import { attribute, type Clock, CodedError, requesterOf } from "../../../base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../../cache/index.ts";
+import { type RepositoryCache, type RepositoryPin, refsKey } from "../../../cache/index.ts";
 import { type FetchCommand, type Git, readFetchRequest, type UploadPackOptions } from "../../../git/index.ts";
 import type { Counter, Logger, Metrics } from "../../../observability/index.ts";
+import { contentDigest } from "../../../storage/index.ts";
 import { type MonitorDeps, TaskTracker } from "../../../tasks/index.ts";
 import { repairingUploadPack } from "../repairing-upload-pack.ts";
 import { blockBytes } from "./file-blocks.ts";
-import { responseKey } from "./response-key.ts";
 import { ResponseUsage } from "./response-log.ts";
 import { SharedResponse } from "./shared-response.ts";
 
@@ -242,4 +242,13 @@ function isRefusal(chunk: Uint8Array): boolean {
 
 async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
+}
+
+/**
+ * The cache key: equal for commands that may share a response. Pushes and compactions keep every object, so generations differ for a
+ * command only in the refs that it depends on, and after a prune.
+ */
+export function responseKey({ generation, refs }: Pick<RepositoryPin, "generation" | "refs">, command: FetchCommand): string {
+  const facts = { none: () => "", tags: () => refsKey({ generation, refs, prefix: "refs/tags/" }), all: () => contentDigest(generation) };
+  return [generation.repoId, generation.pruneEpoch, command.digest, facts[command.refs]()].join(".");
 }

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { CodedError } from "../../../../src/base/index.ts";
-import { findCluster } from "../../../../src/cluster/joining/find-cluster.ts";
 import { JoinLoop } from "../../../../src/cluster/joining/join-loop.ts";
+import { findCluster } from "../../../../src/cluster/joining/locate-cluster.ts";
 import { type PeerResponse, type QueryPeersDeps, queryOnce, queryPeer } from "../../../../src/cluster/joining/query-peers.ts";
 import type { JoinAddress } from "../../../../src/config/index.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { MemberViews } from "../../../../src/cluster/membership/member-view.ts";
-import { membershipMetrics } from "../../../../src/cluster/membership/membership-metrics.ts";
+import { membershipMetrics } from "../../../../src/cluster/membership/membership.ts";
 import { createMetrics } from "../../../../src/observability/index.ts";
 import { Ring } from "../../../../src/ring/index.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sharedAbortController } from "../../../../src/base/index.ts";
 import { MemberViews } from "../../../../src/cluster/membership/member-view.ts";
-import { whenWarm } from "../../../../src/cluster/takeover/when-warm.ts";
+import { whenWarm } from "../../../../src/cluster/takeover/takeover.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { deferred } from "../../../support/base/deferred.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";

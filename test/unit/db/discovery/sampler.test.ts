@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleServers } from "../../../../src/db/discovery/sampler.ts";
+import { sampleServers } from "../../../../src/db/discovery/discovery-loop.ts";
 import { type DiscoveredServer, serverKey } from "../../../../src/db/discovery/source.ts";
 
 const grid = (hosts: number, ports: number): DiscoveredServer[] =>

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type Clock, neverAborted } from "../../../../src/base/index.ts";
-import { patiently } from "../../../../src/db/hosts/patience.ts";
+import { patiently } from "../../../../src/db/hosts/server-probe.ts";
 import { failureOf } from "../../../support/base/failure-of.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
 

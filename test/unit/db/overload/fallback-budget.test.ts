@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { AdaptiveShare } from "../../../../src/db/overload/adaptive-share.ts";
-import { FallbackBudget } from "../../../../src/db/overload/fallback-budget.ts";
+import { AdaptiveShare, FallbackBudget } from "../../../../src/db/overload/fallback-budget.ts";
 import { defaultOverloadOptions, readSlots } from "../../../../src/db/overload/overload-options.ts";
 import { RateWindow } from "../../../../src/db/overload/rate-window.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { protocolVersion } from "../../../../src/http/server/protocol-version.ts";
+import { protocolVersion } from "../../../../src/http/server/git-handler.ts";
 
 test.each([
   [undefined, ""],

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseRange } from "../../../../src/http/site/byte-range.ts";
+import { parseRange } from "../../../../src/http/site/file-response.ts";
 
 test.each([
   ["bytes=0-0", { from: 0, to: 1 }],

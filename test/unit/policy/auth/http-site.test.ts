@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { CodedError } from "../../../../src/base/index.ts";
-import { checkSite } from "../../../../src/policy/auth/http-site.ts";
+import { checkSite } from "../../../../src/policy/auth/http-access.ts";
 
 const names: ReadonlySet<string> = new Set(["node-1", "git.example.com"]);
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { neverAborted, quarantinePath, systemClock, systemRandom } from "../../../../src/base/index.ts";
-import { nodesWithoutRelay } from "../../../../src/cluster/membership/relay-support.ts";
+import { nodesWithoutRelay } from "../../../../src/cluster/membership/live-nodes.ts";
 import { Hooks } from "../../../../src/hooks/index.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { type ClusteredHooksDeps, clusteredHooks } from "../../../../src/repository/clustered/clustered-hooks.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
-import { HistorySteps } from "../../../../src/repository/clustered/history-steps.ts";
+import { HistorySteps } from "../../../../src/repository/clustered/clustered-housekeeping.ts";
 import type { StoredVersion } from "../../../../src/repository/index.ts";
 import { deferred } from "../../../support/base/deferred.ts";
 

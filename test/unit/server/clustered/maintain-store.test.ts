@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { defaultManagedStoreOptions, ManagedStore } from "../../../../src/objectstore/managed/managed-store.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
-import { storeMaintenanceTasks } from "../../../../src/server/clustered/maintain-store.ts";
+import { storeMaintenanceTasks } from "../../../../src/server/clustered/run-tasks.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
 import { simRandom } from "../../../support/base/sim-random.ts";
 import { MemoryObjectStore } from "../../../support/storage/memory-object-store.ts";

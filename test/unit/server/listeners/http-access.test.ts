@@ -1,7 +1,7 @@
 import { hostname } from "node:os";
 import { expect, test } from "vitest";
 import { loadConfig } from "../../../../src/config/index.ts";
-import { openHttpAccess } from "../../../../src/server/listeners/http-access.ts";
+import { openHttpAccess } from "../../../../src/server/open-services.ts";
 import { configInput } from "../../../support/config/config-input.ts";
 import { accessDeps } from "../../../support/policy/http-users.ts";
 

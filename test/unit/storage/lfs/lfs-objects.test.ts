@@ -3,9 +3,9 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../../src/base/index.ts";
 import type { ListedObject } from "../../../../src/objectstore/index.ts";
+import { type PoolMember, unneededLfsObjects } from "../../../../src/storage/collect/collect-pool.ts";
 import { lfsObjectKey, lfsPrefix, lfsUploadsPrefix, type PoolIncarnation } from "../../../../src/storage/lfs/lfs-keys.ts";
 import { LfsObjects } from "../../../../src/storage/lfs/lfs-objects.ts";
-import { type PoolMember, unneededLfsObjects } from "../../../../src/storage/lfs/unneeded-lfs-objects.ts";
 import { QuirkyOrderStore } from "../../../support/storage/s3-front-quirks.ts";
 
 const poolId = "f".repeat(32);

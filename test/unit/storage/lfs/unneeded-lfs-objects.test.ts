@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { unneededLfsObjects } from "../../../../src/storage/collect/collect-pool.ts";
 import {
   acceptedKey,
   forksPrefix,
@@ -8,7 +9,6 @@ import {
   lfsUploadsPrefix,
   parseLfsKey,
 } from "../../../../src/storage/lfs/lfs-keys.ts";
-import { unneededLfsObjects } from "../../../../src/storage/lfs/unneeded-lfs-objects.ts";
 
 const life = { poolId: "a".repeat(32), repoId: "b".repeat(32) };
 const sha256 = "c".repeat(64);

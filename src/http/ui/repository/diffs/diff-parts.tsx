@@ -5,7 +5,7 @@ import { type CountedFiles, countedFiles, type DiffLimits, fileDiffs, type TreeP
 import type { RepositoryVersion } from "../../../../repository/index.ts";
 import type { LinkedRepository } from "../../layout/page-url.ts";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 import { ChangedPath, FileSection, fileAnchor, LineCounts, longPatchBytes } from "./file-section.tsx";
 import { DiffDecoder } from "./readable-diff.ts";
 

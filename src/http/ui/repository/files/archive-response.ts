@@ -2,7 +2,7 @@ import { CodedError, toByteString } from "../../../../base/index.ts";
 import { type ArchiveOptions, archive, hasLfsPointers } from "../../../../operations/read/index.ts";
 import { shortRefName } from "../../../../refs/index.ts";
 import { responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 import { projectName } from "../project-name.ts";
 import { openView } from "../repository-view.ts";
 import { shortRevision } from "../short-revision.ts";

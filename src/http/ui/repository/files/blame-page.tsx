@@ -6,7 +6,7 @@ import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { RelativeTime } from "../../layout/relative-time.tsx";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { openView, type RepositoryView } from "../repository-view.ts";
 import { entryAt } from "./entry-at.ts";

@@ -1,6 +1,6 @@
 import { CodedError } from "../../../../base/index.ts";
 import type { ByteRange } from "../../../site/index.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 import type { RepositoryView } from "../repository-view.ts";
 
 /** Bytes that can be read more than once, and in ranges. */

@@ -1,7 +1,7 @@
 import { type ByteString, CodedError, decodeLfsPointer, lfsPointerCutoffBytes } from "../../../../base/index.ts";
 import { isSymbolicLink, typeOfMode } from "../../../../git/index.ts";
 import { Attributes, encodingSampleBytes, fileEncoding, readAll, readBlob, streamBlobRange } from "../../../../operations/read/index.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import { type Content, openLfsObject } from "./lfs-object.ts";
 

@@ -1,5 +1,5 @@
 import { fileResponse, responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 import { openView, type RepositoryView } from "../repository-view.ts";
 import { entryAt } from "./entry-at.ts";
 import { type OpenFile, openFile, withEncoding } from "./open-file.ts";

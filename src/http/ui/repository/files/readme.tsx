@@ -4,7 +4,7 @@ import { typeOfMode } from "../../../../git/index.ts";
 import { decodeText, followLinks } from "../../../../operations/read/index.ts";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import { openFile, type TextFile, withEncoding } from "./open-file.ts";
 import { isMarkdown, renderedMarkdown, TruncatedNotice } from "./rendered-markdown.tsx";

@@ -4,7 +4,7 @@ import type { ByteString } from "../../../../base/index.ts";
 import { decodeAs } from "../../../../operations/read/index.ts";
 import { encodeBytes } from "../../../site/index.ts";
 import { pageUrl } from "../../layout/page-url.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import type { TextFile } from "./open-file.ts";
 

@@ -7,7 +7,7 @@ import { type LinkedRepository, pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { RelativeTime } from "../../layout/relative-time.tsx";
 import { TableHead } from "../../layout/table-head.tsx";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { repositoryOf } from "../repository-view.ts";
 

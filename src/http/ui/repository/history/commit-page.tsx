@@ -7,7 +7,7 @@ import { decodeBytes, responseFrom, type WebRequest, type WebResponse } from "..
 import { streamedResponse } from "../../layout/document.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 import { diffParts } from "../diffs/diff-parts.tsx";
 import { plainDiffResponse, plainTextResponse } from "../diffs/plain-diff.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";

@@ -7,7 +7,7 @@ import { PageLinks, pageStart } from "../../layout/page-links.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { openView, type RepositoryView } from "../repository-view.ts";
 import { CommitGraph, type GraphRow } from "./commit-graph.ts";

@@ -6,7 +6,7 @@ import { streamedResponse } from "../../layout/document.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 import { diffParts } from "../diffs/diff-parts.tsx";
 import { plainDiffResponse } from "../diffs/plain-diff.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";

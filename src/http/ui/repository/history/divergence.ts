@@ -2,7 +2,7 @@ import { type ByteString, startDeadline } from "../../../../base/index.ts";
 import { countDiverging, mapAhead } from "../../../../operations/read/index.ts";
 import type { RefEntry } from "../../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../../repository/index.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { PagesDeps } from "../../page.ts";
 
 /** How many commits a branch is ahead of and behind the default branch. */
 export interface Divergence {

@@ -5,8 +5,7 @@ import { responseFrom, type WebRequest, type WebResponse } from "../../../site/i
 import { streamedResponse } from "../../layout/document.tsx";
 import { PageLinks, pageStart } from "../../layout/page-links.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
-import type { Page } from "../../page.ts";
-import type { PagesDeps } from "../../pages-deps.ts";
+import type { Page, PagesDeps } from "../../page.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { openView, type RepositoryView } from "../repository-view.ts";
 import { BranchTable } from "./branch-table.tsx";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fingerprintOf, similarity } from "../../../../../src/operations/read/licenses/fingerprint.ts";
+import { fingerprintOf, similarity } from "../../../../../src/operations/read/licenses/license-texts.ts";
 
 test("owners, case, punctuation and line ends do not count; words and their order do", () => {
   const text = "Copyright (c) 2020 Ada\n\nPermission is granted, free of charge.\nNo warranty.";

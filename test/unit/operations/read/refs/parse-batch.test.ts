@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { parseBatch } from "../../../../../src/operations/read/refs/parse-batch.ts";
+import { parseBatch } from "../../../../../src/operations/read/refs/object-dates.ts";
 import { TempRepo } from "../../../../support/git/temp-repo.ts";
 import { collect } from "../../../../support/grpc/services-fixture.ts";
 
