@@ -2,7 +2,7 @@ import { LRUCache } from "lru-cache";
 import { type ByteString, CodedError, displayText } from "../../base/index.ts";
 import type { ConfigEntry, Git } from "../../git/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
-import { fenceLine } from "./protection-config.ts";
+import { withoutFence } from "./protection-fence.ts";
 
 /** The parts of a repository's configuration that the node itself needs. */
 export interface RepositoryConfig {
@@ -52,15 +52,4 @@ function toRepositoryConfig(path: ByteString, entries: readonly ConfigEntry[]): 
     throw new CodedError("failed_precondition", "the repository has a format that this version does not know", fields);
   }
   return { objectFormat, refStorage, entries };
-}
-
-/**
- * An entry in the `config` of a repository with protected branches. Git ignores the include, since the file does not exist. Earlier releases,
- * which would ignore the protection, parse `config` from standard input, where a relative include is an error: they refuse the repository.
- */
-const protectionFence = { name: "include.path", value: "gitaly-protected-branches" } as const;
-
-/** The text of a `config` file in a form that git parses from standard input. */
-function withoutFence(config: ByteString): ByteString {
-  return config.replace(fenceLine, "");
 }

@@ -2,11 +2,9 @@ import { join } from "node:path";
 import type { Git } from "../../git/index.ts";
 import { changedProtection, type ProtectedBranches, type ProtectionChange } from "../../refs/index.ts";
 import type { RepositoryConfig } from "./config-reader.ts";
-import { protectionFence } from "./config-reader.ts";
 import type { DiskRepository } from "./disk-repository.ts";
 import { fsyncPath } from "./migrate-pack.ts";
-
-const fenceLine = new RegExp(`^\\t?path = ${protectionFence.value}$`, "gm");
+import { protectionFence } from "./protection-fence.ts";
 
 /** One value with spaces between the patterns, so that git changes them all at once. */
 const key = "gitaly.protectedbranches";
