@@ -101,7 +101,7 @@ async function repair({ repositories, name, caller }: ReplicaTarget, draft: Draf
   const restored = await unbundle(draft, source, [], signal);
   {
     await using write = await repositories.write(name, signal, caller);
-    await write.keep(packOf(draft, restored.values(), [], signal), signal, { isImport: true });
+    await write.keep(packOf(draft, restored.values(), [], signal), signal, "import");
   }
   await using version = await repositories.open(name, signal, { toWrite: true });
   await using repaired = await Draft.begin(version);

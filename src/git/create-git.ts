@@ -36,6 +36,7 @@ import type { Spawner } from "./processes/spawner.ts";
 import { advertiseRefs } from "./protocol/ref-advertisement.ts";
 import { checkTogether } from "./push/check-together.ts";
 import { checkSeverities, fsckFlags, type Severity, storedFsckConfig, toleratedInImports } from "./push/fsck-flags.ts";
+import { type PackLimits, Quarantine } from "./push/quarantine.ts";
 import { ReceivePack, type ReceivePackLimits } from "./push/receive-pack.ts";
 import { listRefs, writeSymbolicRef } from "./refs/list-refs.ts";
 import { RefTransaction } from "./refs/ref-transaction.ts";
@@ -43,7 +44,7 @@ import { RemoteSession } from "./remote/remote-session.ts";
 import { setConfig } from "./set-config.ts";
 import { openSigner, type SignerOptions } from "./signing/signer.ts";
 
-export interface GitOptions extends SignerOptions, ProcessGateOptions, UploadPackLimits, ReceivePackLimits {
+export interface GitOptions extends SignerOptions, ProcessGateOptions, UploadPackLimits, ReceivePackLimits, PackLimits {
   /** The git program: a path, or a name to search for in PATH. Default: `git`. */
   readonly binPath: string;
   /** Default: git runs in the node's own cgroup. */
@@ -114,17 +115,9 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     await checkSeverities(gate, [all.fsck.pushedObjects, all.fsck.storedObjects], neverAborted);
     const flagsFor = (severities: typeof toleratedInImports) =>
       fsckFlags({ ...severities, ...all.fsck.pushedObjects }, isAtLeast(version, [2, 44]));
-    const pushDeps = {
-      clock,
-      logger,
-      gate,
-      pool,
-      memory,
-      treeDepths: new TreeDepths(),
-      fsckFlags: flagsFor({}),
-      importFsckFlags: flagsFor(toleratedInImports),
-    };
-    const receivePack = new ReceivePack(all, pushDeps);
+    const { maxPackBytes, maxNewObjectBytes, maxCommandBytes, keepAliveMs } = all;
+    const fsckByChecks = { strict: flagsFor({}), lenient: flagsFor(toleratedInImports) };
+    const pushDeps = { gate, pool, treeDepths: new TreeDepths(), fsckFlags: fsckByChecks, maxPackBytes, maxNewObjectBytes };
     const objects = new ObjectReader(all, pool);
     const diffs = new DiffTreePool({ gate, pool, clock, random: deps.random, tasks: deps.tasks });
     const draftRemovals = new TaskTracker("draft_removal", deps);
@@ -136,7 +129,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       gate,
       clock,
       dir,
-      maxPackBytes: all.maxPackBytes,
+      maxPackBytes,
       hasPorcelain: isAtLeast(version, [2, 41]),
       pinsAddresses: isAtLeast(version, [2, 37]),
     };
@@ -146,6 +139,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       signer,
       packer,
       memory,
+      maxPackBytes,
       get running() {
         return gate.running;
       },
@@ -154,13 +148,10 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       uploadPack: (view, body, uploadOptions) => uploadPack.serve(view, body, uploadOptions),
       negotiatedFetch: (view, stdin, fetchOptions) => negotiatedFetch(gate, all, view, stdin, fetchOptions),
       uploadArchive: (view, request, signal) => uploadArchive(gate, view, request, signal),
-      receivePack: (view, body, receiveOptions) => receivePack.serve(view, body, receiveOptions),
-      checkTogether: (view, check, signal) =>
-        checkTogether(view, check, { ...pushDeps, packer, maxNewObjectBytes: all.maxNewObjectBytes }, signal),
-      push: (view, push, pushOptions) => receivePack.push(view, push, pushOptions),
-      takePack: (view, quarantineDir, pack, signal, how) => receivePack.takePack(view, quarantineDir, pack, signal, how),
-      disconnected: (view, quarantineDir, commands, signal) => receivePack.disconnected(view, quarantineDir, commands, signal),
-      isFastForward: (view, quarantineDir, update, signal) => receivePack.isFastForward(view, quarantineDir, update, signal),
+      receivePack: (body, { staysOpen }, signal) =>
+        new ReceivePack(body, { staysOpen, maxCommandBytes, keepAliveMs, clock, memory }, signal),
+      quarantine: (view, quarantineOptions, signal) => Quarantine.open(view, quarantineOptions, pushDeps, signal),
+      checkTogether: (view, check, signal) => checkTogether(view, check, { ...pushDeps, packer }, signal),
       readObject: (view, revision, options, signal) => objects.read(view, revision, options, signal),
       readMany: (view, revisions, as, signal) => objects.readMany(view, revisions, as, signal),
       describeObject: (view, revision, options, signal) => objects.describe(view, revision, options, signal),

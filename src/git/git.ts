@@ -1,17 +1,18 @@
 import type { ByteString, CodedError, MemoryBudget } from "../base/index.ts";
-import type { LocalPack, ObjectFormat, RefResult, RefUpdate, Rejection } from "../refs/index.ts";
+import type { LocalPack, ObjectFormat } from "../refs/index.ts";
 import type { HistoryFilter } from "./filter-history.ts";
 import type { CommitGraph } from "./graph/commit-graph.ts";
 import type { ObjectDraft } from "./objects/object-draft.ts";
 import type { GcOptions } from "./packing/gc.ts";
 import type { Packer } from "./packing/packer.ts";
 import type { GitCommand } from "./processes/command-table.ts";
-import type { GitDirectories } from "./processes/git-environment.ts";
 import type { HookRun } from "./processes/run-hook.ts";
 import type { ProgramOutput } from "./processes/run-interactive.ts";
 import type { ChildExit } from "./processes/spawner.ts";
+import type { CheckedTogether, CheckRequest } from "./push/check-together.ts";
 import type { FsckTolerance } from "./push/fsck-flags.ts";
-import type { WholePack } from "./push/join-packs.ts";
+import type { Quarantine, QuarantineOptions } from "./push/quarantine.ts";
+import type { ReceivePack } from "./push/receive-pack.ts";
 import type { ListedRefs } from "./refs/list-refs.ts";
 import type { RefTransaction } from "./refs/ref-transaction.ts";
 import type { Remote } from "./remote/remote-address.ts";
@@ -21,92 +22,8 @@ import type { ScratchBase, ScratchRepository } from "./scratch-repository.ts";
 import type { ConfigChange } from "./set-config.ts";
 import type { Signer } from "./signing/signer.ts";
 
-/** A push whose objects are checked. Its refs move if the store accepts them. */
-export interface CheckedPush {
-  readonly commands: readonly RefUpdate[];
-  readonly atomic: boolean;
-  /** Undefined if the push brings no objects. */
-  readonly pack: LocalPack | undefined;
-  /** The values of `git push -o`; undefined if there are none. */
-  readonly pushOptions?: readonly ByteString[];
-  /** Default true. If false, the repository's push restrictions do not apply, and creating the first branch does not change HEAD. */
-  readonly isPush?: boolean;
-  /** Whether `receive.denyDeletes` and `receive.denyNonFastForwards` apply although it is no push. Default false. */
-  readonly isRestricted?: boolean;
-  /** Whether hooks saw which refs it moves. Then it fails if a symbolic ref would redirect it since. Default false. */
-  readonly isInspected?: boolean;
-}
-
-/** A push that the server makes itself. It moves all its refs or none. */
-export interface ServerPush {
-  readonly updates: readonly RefUpdate[];
-  /** The objects that the repository may lack. Default: none. */
-  readonly pack?: AsyncIterable<Uint8Array> | undefined;
-  /** As with `git push -o`. Default: none. */
-  readonly pushOptions?: readonly ByteString[];
-}
-
-/** A small push whose objects are not checked yet. */
-export interface SmallPush {
-  readonly commands: readonly RefUpdate[];
-  readonly atomic: boolean;
-  /** Has the checksum that its client computed. */
-  readonly pack: WholePack;
-  readonly pushOptions?: readonly ByteString[];
-  /** As in `CheckedPush`. */
-  readonly isPush?: boolean;
-  /** As in `CheckedPush`. */
-  readonly isRestricted?: boolean;
-}
-
-/** A batch of pushes to check. */
-export interface CheckRequest {
-  /** An empty private directory for their objects. */
-  readonly quarantineDir: string;
-  readonly pushes: readonly SmallPush[];
-  /** Whether the repository is known to contain every object that its objects reference. This makes the check cheaper. */
-  readonly complete: boolean;
-}
-
-/** The objects of a checked batch. All of them are needed to make any of its pushes durable. */
-export interface CheckedTogether {
-  /** Undefined if the pushes bring no objects. */
-  readonly pack: LocalPack | undefined;
-  /** The commands of all pushes, with the peeled objects of annotated tags. */
-  readonly commands: readonly RefUpdate[];
-  /** The pushes that must not be accepted as they are. If there are any, the others need a new check without their objects. */
-  readonly refused: ReadonlySet<SmallPush>;
-  /** Whether the repository stays complete with these objects: it contains every object that its objects reference. */
-  readonly complete: boolean;
-}
-
-/**
- * Checks a push in a batch with others and makes it durable. The results are in the order of its commands. Undefined if nothing was
- * written: the push must then be served alone, which also finds its error.
- */
-type BatchPush = (push: SmallPush, signal: AbortSignal) => Promise<readonly RefResult[] | undefined>;
-
-/** Makes a push durable. The results are in the order of its commands. The client gets no report before this resolves. */
-export type PublishPush = (push: CheckedPush, signal: AbortSignal) => Promise<readonly RefResult[]>;
-
 /** Sends text to the pushing client. `stream` is where a hook wrote it. Default: stdout. */
 export type WriteToClient = (text: Uint8Array, stream?: "stdout" | "stderr") => void;
-
-/** A checked push whose objects are in a quarantine. */
-export interface QuarantinedPush extends CheckedPush {
-  /** Prepares the directories where its objects can be read beside those of the repository, and optionally the refs as they still are. */
-  open(options: { readonly withRefs: boolean }): Promise<GitDirectories>;
-}
-
-/** Lets hooks inspect and reject a push. */
-export interface PushInspection {
-  /** Called first, if a client waits. `say` may be called until `followUp` has resolved. */
-  begin(writeToClient: WriteToClient): void;
-  /** Returns a rejection reason for each command; undefined, or no entry, accepts it. */
-  inspect(push: QuarantinedPush, signal: AbortSignal): Promise<readonly (Rejection | undefined)[]>;
-  /** Runs after the client has its ref results. The response stays open until this resolves. */
-  followUp(): Promise<void>;
-}
 
 /** One value of a git configuration. The first and last part of the name are in lower case. */
 export interface ConfigEntry {
@@ -115,54 +32,11 @@ export interface ConfigEntry {
   readonly value: ByteString | undefined;
 }
 
-/** How a push ended. */
-export interface PushReport {
-  /** The requested ref updates. */
-  readonly changes: readonly RefUpdate[];
-  /** Why each of these refs did not move, in the same order. Undefined if it did. */
-  readonly reasons: readonly (string | undefined)[];
-  /** Undefined if the outcome of every ref is known. */
-  readonly error: unknown;
-}
-
 /**
  * What is known about objects that the server created itself. "links": the repository has the objects that they reference directly.
  * "history": it has everything reachable from them.
  */
 export type KnownObjects = "links" | "history";
-
-export interface ReceivePackOptions {
-  /** Resolves with a private directory on the same disk as the repository's objects, the same each time. The caller removes it. */
-  readonly quarantineDir: () => Promise<string>;
-  readonly publish: PublishPush;
-  /** Batches concurrent small pushes. Default: each push is served alone. */
-  readonly join?: BatchPush;
-  /** Whether the objects are existing history, from a backup for example, whose malformed metadata is accepted. Default false. */
-  readonly isImport?: boolean;
-  /** This client's pack size limit, if lower than the node's. */
-  readonly maxPackBytes?: number | undefined;
-  /** Default: no inspection. Pushes that `join` serves are not inspected. */
-  readonly inspection?: PushInspection | undefined;
-  /** The client waits for the response without ending the stream, as over SSH. Default: the stream ends after the pack. */
-  readonly staysOpen?: boolean | undefined;
-  /** Refs that the client may not change, as values of `transfer.hideRefs`. */
-  readonly hideRefs?: readonly ByteString[] | undefined;
-  /** See `CheckedPush.isPush`. If false, HEAD's branch may be deleted, and a failure to publish fails the call. */
-  readonly isPush?: boolean | undefined;
-  /** See `CheckedPush.isRestricted`. */
-  readonly isRestricted?: boolean | undefined;
-  /** Default: nothing. */
-  readonly known?: KnownObjects | undefined;
-  /** Whether the repository is known to contain every object that its objects reference. This shortens the connectivity check. */
-  readonly isComplete?: () => boolean;
-  /** Called once if objects seem to be missing. Returns true if files of the repository were damaged and `snapshot` now replaces them. */
-  readonly repair?: (signal: AbortSignal) => Promise<boolean>;
-  /** Called before the results are reported. If it rejects, all commands fail with its error, so it must not after a commit. */
-  readonly beforeReport?: () => Promise<void>;
-  /** Called once with the result of the push, even if the client has disconnected. Not called for an empty probe request. */
-  readonly onReport?: ((report: PushReport) => void) | undefined;
-  readonly signal: AbortSignal;
-}
 
 export interface UploadPackOptions {
   /** "", "version=1" or "version=2". Any other value is treated as "". */
@@ -238,6 +112,9 @@ export interface GraphRequest {
   readonly maxNewer: number;
 }
 
+/** See `Git.quarantine`. */
+export type OpenQuarantine = Pick<Quarantine, keyof Quarantine>;
+
 export type GitService = "git-upload-pack" | "git-receive-pack";
 
 /** Everything that a node does with git. The caller holds the pin behind a view until it has consumed the result. */
@@ -250,6 +127,8 @@ export interface Git extends AsyncDisposable {
   readonly packer: Pick<Packer, keyof Packer>;
   /** What buffered requests draw on. */
   readonly memory: MemoryBudget;
+  /** The limit for the pack of a push. */
+  readonly maxPackBytes: number;
 
   /** The ref and capability advertisement. Built from the view's refs without a child. */
   advertise(view: RepositoryView, service: GitService, gitProtocol: string, options?: AdvertiseOptions): Iterable<Uint8Array>;
@@ -270,40 +149,17 @@ export interface Git extends AsyncDisposable {
   /** Serves `git archive --remote`. Errors: `git_failed`. */
   uploadArchive(view: RepositoryView, request: Uint8Array, signal: AbortSignal): AsyncIterable<ProgramOutput>;
 
-  /** Serves one request of `git-receive-pack`: reads the commands, checks the pack in quarantine, publishes, reports on each ref. */
-  receivePack(view: RepositoryView, body: AsyncIterable<Uint8Array>, options: ReceivePackOptions): AsyncIterable<Uint8Array>;
+  /** Begins one request of `git-receive-pack`. With `staysOpen`, the client waits for the response without ending the stream, as over SSH. */
+  receivePack(body: AsyncIterable<Uint8Array>, options: { readonly staysOpen: boolean }, signal: AbortSignal): ReceivePack;
 
-  /** The same without the protocol. The results are in the order of the updates. Errors: `limit_exceeded`, `git_failed`, those of the pack. */
-  push(view: RepositoryView, push: ServerPush, options: ReceivePackOptions): Promise<readonly RefResult[]>;
+  /** Prepares a directory for the new objects of a write, and keeps those that it has. */
+  quarantine(view: RepositoryView, options: QuarantineOptions, signal: AbortSignal): Promise<OpenQuarantine>;
 
   /**
    * Checks the objects of a batch of pushes to different refs. Errors: `git_failed` if git rejects the whole batch because of one push, or
    * is too old to check a batch.
    */
   checkTogether(view: RepositoryView, check: CheckRequest, signal: AbortSignal): Promise<CheckedTogether>;
-
-  /**
-   * Indexes a pack into the quarantine and checks its objects, which may reference those of the repository. Errors: `git_failed`, in an
-   * import `failed_precondition`.
-   */
-  takePack(
-    view: RepositoryView,
-    quarantineDir: string,
-    pack: AsyncIterable<Uint8Array>,
-    signal: AbortSignal,
-    options?: Pick<ReceivePackOptions, "isImport">,
-  ): Promise<LocalPack>;
-
-  /** The refs among `commands` whose new value needs objects that neither `view` nor the pack in `quarantineDir` has. */
-  disconnected(
-    view: RepositoryView,
-    quarantineDir: string,
-    commands: readonly RefUpdate[],
-    signal: AbortSignal,
-  ): Promise<readonly ByteString[]>;
-
-  /** Whether an update's new commit, which may be in the quarantine, has its old one in its history. Errors: `git_failed`. */
-  isFastForward(view: RepositoryView, quarantineDir: string, update: RefUpdate, signal: AbortSignal): Promise<boolean>;
 
   /**
    * Reads the object that a revision names: an object id, a full or short ref name, HEAD, or one of these with `^`, `~n`, `^{}` suffixes.

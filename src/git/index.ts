@@ -8,8 +8,6 @@ export { isReportedToClient } from "./fetch/reported-failure.ts";
 export type { HistoryFilter } from "./filter-history.ts";
 export type {
   AdvertiseOptions,
-  CheckedPush,
-  CheckedTogether,
   ConfigEntry,
   Git,
   GitObject,
@@ -17,15 +15,9 @@ export type {
   GraphRequest,
   KnownObjects,
   ObjectInfo,
-  PublishPush,
-  PushInspection,
-  PushReport,
-  QuarantinedPush,
+  OpenQuarantine,
   ReadCommand,
   ReadObjectOptions,
-  ReceivePackOptions,
-  ServerPush,
-  SmallPush,
   UploadPackOptions,
   WriteToClient,
 } from "./git.ts";
@@ -48,16 +40,21 @@ export { isAtLeast } from "./processes/git-version.ts";
 export type { HookDirectories } from "./processes/hook-environment.ts";
 export { readLines, readRequestLines } from "./processes/read-lines.ts";
 export type { ProgramOutput } from "./processes/run-interactive.ts";
+export { abortOnReturn } from "./protocol/abort-on-return.ts";
 export { refusal } from "./protocol/refusal.ts";
 export { RequestSplitter } from "./protocol/request-splitter.ts";
 export { sideBand } from "./protocol/side-band.ts";
 export { untilAborted } from "./protocol/until-aborted.ts";
 export { type BundleHeader, type OpenBundle, openBundle } from "./push/bundle.ts";
-export type { Severity } from "./push/fsck-flags.ts";
+export type { CheckedTogether } from "./push/check-together.ts";
+export type { Severity, Strictness } from "./push/fsck-flags.ts";
+export type { WholePack } from "./push/join-packs.ts";
 export { type LargeObject, makePack, type NewObject, objectIdOf } from "./push/make-pack.ts";
-export { maxBatchedCommands } from "./push/push.ts";
-export { outcomeUnknownError, reportOf } from "./push/push-report.ts";
-export { maxChanges as maxPushChanges } from "./push/push-request.ts";
+export { PushBody } from "./push/push-body.ts";
+export type { MessageQueue } from "./push/push-progress.ts";
+export { outcomeUnknownError, type PushOutcome, type PushReport, reportOf, unknownOutcome } from "./push/push-report.ts";
+export { checkPushOptions, commandOverheadBytes, maxChanges as maxPushChanges, type PushRequest } from "./push/push-request.ts";
+export { unpackProblem } from "./push/unpack-problem.ts";
 export type { RefTransaction } from "./refs/ref-transaction.ts";
 export type { Remote } from "./remote/remote-address.ts";
 export type { RemoteFetch, RemoteRefs } from "./remote/remote-session.ts";

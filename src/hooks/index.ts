@@ -5,5 +5,5 @@ export { Hooks, type HooksDeps, type HooksOptions } from "./hooks.ts";
 export { HooksRefused } from "./hooks-refused.ts";
 export { maxNoticeBytes, type Outbox, type OutboxEntry, parseOutboxEntry, type ReadOutboxEntry } from "./outbox.ts";
 export { type HookedRepositories, PushHooks } from "./push-hooks.ts";
-export type { WriteAfterOutbox } from "./push-through-hooks.ts";
+export type { EnqueuedPush, PushTarget, PushThroughHooks } from "./push-through-hooks.ts";
 export { findMisplacedScripts } from "./script-files.ts";

@@ -14,7 +14,7 @@ import { PeriodicTask, type TaskDeps, TaskTracker } from "../tasks/index.ts";
 import type { ExposedObjects, HookedPush, WithDirectories } from "./hooked-push.ts";
 import type { Hooks, RepositoryHooks } from "./hooks.ts";
 import type { Outbox, OutboxEntry, ReadOutboxEntry } from "./outbox.ts";
-import { type PushNotifier, type PushOrigin, PushThroughHooks, type RepositoryIncarnation } from "./push-through-hooks.ts";
+import { type PushNotifier, type PushTarget, PushThroughHooks, type RepositoryIncarnation } from "./push-through-hooks.ts";
 
 /** What hooks need of the repositories of a node. */
 export interface HookedRepositories {
@@ -79,10 +79,10 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
   }
 
   /** Undefined if the repository has no hooks. Errors: `failed_precondition` if that is not known. */
-  async begin(from: PushOrigin): Promise<PushThroughHooks | undefined> {
-    const hooks = await this.#hooksOf(from.repository, from.incarnation);
-    const showObjects = (objectDir: string) => this.#deps.repositories.showObjects(from.repository, objectDir);
-    return hooks && new PushThroughHooks(from, { hooks, notifier: this, showObjects });
+  async begin(target: PushTarget, writeToClient: WriteToClient): Promise<PushThroughHooks | undefined> {
+    const hooks = await this.#hooksOf(target.repository, target.incarnation);
+    const showObjects = (objectDir: string) => this.#deps.repositories.showObjects(target.repository, objectDir);
+    return hooks && new PushThroughHooks(target, { hooks, notifier: this, writeToClient, showObjects });
   }
 
   async enqueue(push: HookedPush, base: number, hooks: RepositoryHooks, signal: AbortSignal): Promise<OutboxEntry> {

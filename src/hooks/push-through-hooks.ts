@@ -1,13 +1,13 @@
-import { type Caller, mapInSlices, type RepositoryName } from "../base/index.ts";
-import type { CheckedPush, PushInspection, QuarantinedPush, SmallPush, WriteToClient } from "../git/index.ts";
+import { type ByteString, type Caller, mapInSlices, type RepositoryName } from "../base/index.ts";
+import type { HookDirectories, WriteToClient } from "../git/index.ts";
 import { followSymbolicRefs, type RefResult, type RefUpdate, type Rejection, type SymbolicRefs } from "../refs/index.ts";
 import type { ExposedObjects, HookedPush, Refusal } from "./hooked-push.ts";
 import type { RepositoryHooks } from "./hooks.ts";
 import { HooksRefused } from "./hooks-refused.ts";
 import { type OutboxEntry, splitForNotices } from "./outbox.ts";
 
-/** Where a push comes from and where it goes. */
-export interface PushOrigin {
+/** Where a push goes, and for whom. */
+export interface PushTarget {
   readonly repository: RepositoryName;
   readonly caller: Caller;
   /** The generation that the push builds on; 0 on a standalone node. */
@@ -23,8 +23,13 @@ export interface RepositoryIncarnation {
   readonly repoId: string;
 }
 
-/** Commits a push. It may upload objects at once, but must not move a ref before `enqueued` has resolved. */
-export type WriteAfterOutbox<P, R> = (push: P, signal: AbortSignal, enqueued: Promise<unknown> | undefined) => Promise<R>;
+/** A push whose outbox entries are being written. */
+export interface EnqueuedPush {
+  /** The push may upload objects at once, but must not move a ref before this has resolved. */
+  readonly written: Promise<unknown>;
+  /** Starts to notify the listeners of the refs that have moved. `results` is empty if nothing was written, and undefined after a failure. */
+  postReceive(results: readonly RefResult[] | undefined): Promise<void>;
+}
 
 /** Ensures that hooks are notified of a push. */
 export interface PushNotifier {
@@ -39,11 +44,15 @@ export interface PushNotifier {
 export interface PushThroughHooksDeps {
   readonly hooks: RepositoryHooks;
   readonly notifier: PushNotifier;
+  readonly writeToClient: WriteToClient;
   /** See `HookedRepositories.showObjects`. */
   readonly showObjects: (objectDir: string) => ExposedObjects | undefined;
 }
 
-type PushDetails = Pick<CheckedPush, "commands" | "pushOptions">;
+interface PushDetails {
+  readonly commands: readonly RefUpdate[];
+  readonly pushOptions?: readonly ByteString[] | undefined;
+}
 
 /** A push as hooks see it. */
 interface ExpandedPush {
@@ -53,14 +62,13 @@ interface ExpandedPush {
 }
 
 /** Runs the hooks of one push. */
-export class PushThroughHooks implements PushInspection {
-  readonly #from: PushOrigin;
+export class PushThroughHooks {
+  readonly #target: PushTarget;
   readonly #deps: PushThroughHooksDeps;
-  #writeToClient: WriteToClient = () => {};
   #notified: Promise<unknown> = Promise.resolve();
 
-  constructor(from: PushOrigin, deps: PushThroughHooksDeps) {
-    this.#from = from;
+  constructor(target: PushTarget, deps: PushThroughHooksDeps) {
+    this.#target = target;
     this.#deps = deps;
   }
 
@@ -69,26 +77,36 @@ export class PushThroughHooks implements PushInspection {
     return this.#deps.hooks.mayRefuse;
   }
 
-  begin(writeToClient: WriteToClient): void {
-    this.#writeToClient = writeToClient;
+  /** Whether `preReceive` needs the refs in the git directory. */
+  get readRefs(): boolean {
+    return this.#deps.hooks.readRefs;
   }
 
-  async inspect(push: QuarantinedPush, signal: AbortSignal): Promise<readonly (Rejection | undefined)[]> {
+  /** Resolves when the listeners were called that `postReceive` has started. */
+  get notified(): Promise<unknown> {
+    return this.#notified;
+  }
+
+  /** Runs the hooks that may refuse. Returns a rejection for each command; undefined accepts it. `directories` are those of the quarantine. */
+  async preReceive(
+    push: PushDetails,
+    directories: HookDirectories & { readonly objectDir: string },
+    signal: AbortSignal,
+  ): Promise<readonly (Rejection | undefined)[]> {
     const { hooks, showObjects } = this.#deps;
-    if (!hooks.mayRefuse) return [];
-    const directories = await push.open({ withRefs: hooks.readRefs });
     using exposed = showObjects(directories.objectDir);
     const captured = { stdout: [] as Uint8Array[], stderr: [] as Uint8Array[] };
     const writeToClient: WriteToClient = (text, stream = "stdout") => {
       captured[stream].push(text);
-      this.#writeToClient(text, stream);
+      this.#deps.writeToClient(text, stream);
     };
     const { facts, positions } = await this.#expand(push);
     const refusals = await hooks.inspect(facts, { ...directories, exposedPath: exposed?.path }, writeToClient, signal);
     const output = { stdout: Buffer.concat(captured.stdout), stderr: Buffer.concat(captured.stderr) };
     // A pre-receive hook rejects all commands with one refusal, and they share its error.
     const rejections = new Map<Refusal, Rejection>();
-    return push.commands.map((command, index) => {
+    return push.commands.map(({ ref, oldOid, newOid }, index) => {
+      const command = { ref, oldOid, newOid };
       const refusal = positions[index]?.map((at) => refusals[at]).find((one) => one !== undefined);
       if (refusal && !rejections.has(refusal)) {
         rejections.set(refusal, { problem: "other", reason: refusal.reason, error: new HooksRefused({ ...refusal, ...output }, command) });
@@ -97,55 +115,36 @@ export class PushThroughHooks implements PushInspection {
     });
   }
 
-  /**
-   * Wraps `write`, which commits a push, and starts notifying hooks of the updated refs. `write` returns undefined if it has written
-   * nothing.
-   */
-  through<P extends CheckedPush | SmallPush, R extends readonly RefResult[] | undefined>(
-    write: WriteAfterOutbox<P, R>,
-  ): (push: P, signal: AbortSignal) => Promise<R> {
-    return async (push, signal) => {
-      const { hooks, notifier } = this.#deps;
-      if (hooks.listeners.length === 0) return await write(push, signal, undefined);
-      const { facts, positions } = await this.#expand(push);
-      const notices: OutboxEntry[] = [];
-      const enqueue = async () => {
-        for (const commands of splitForNotices(facts.commands)) {
-          notices.push(await notifier.enqueue({ ...facts, commands }, this.#from.base, hooks, signal));
-        }
-      };
-      const enqueued = enqueue();
-      // `write` reports a failure, if it gets that far.
-      const enqueueEnded = enqueued.catch(() => {});
-      let written: { readonly results: R } | undefined;
-      try {
-        written = { results: await write(push, signal, enqueued) };
-        return written.results;
-      } finally {
-        await enqueueEnded;
-        const results = written?.results ?? [];
-        const moved = new Set(
-          positions.flatMap((own, index) => (results[index]?.status === "ok" ? own.map((at) => facts.commands[at]) : [])),
-        );
-        const tell = (notice: OutboxEntry) =>
-          notifier.notify(
-            { ...notice, commands: notice.commands.filter((one) => moved.has(one)), moved: true },
-            hooks,
-            this.#writeToClient,
-          );
-        if (written && results.every(({ status }) => status !== "unknown")) this.#notified = Promise.all(notices.map(tell));
-        else for (const entry of notices) notifier.defer(entry);
+  /** Starts to write the outbox entries of a push that is about to be committed. */
+  async enqueue(push: PushDetails, signal: AbortSignal): Promise<EnqueuedPush> {
+    const { hooks, notifier, writeToClient } = this.#deps;
+    if (hooks.listeners.length === 0) return { written: Promise.resolve(), postReceive: async () => {} };
+    const { facts, positions } = await this.#expand(push);
+    const entries: OutboxEntry[] = [];
+    const write = async () => {
+      for (const commands of splitForNotices(facts.commands)) {
+        entries.push(await notifier.enqueue({ ...facts, commands }, this.#target.base, hooks, signal));
       }
     };
-  }
-
-  async followUp(): Promise<void> {
-    await this.#notified;
+    const written = write();
+    // The commit reports a failure, if it gets that far.
+    const ended = written.catch(() => {});
+    const postReceive: EnqueuedPush["postReceive"] = async (results) => {
+      await ended;
+      if (!results || results.some(({ status }) => status === "unknown")) return entries.forEach((entry) => void notifier.defer(entry));
+      const moved = new Set(
+        positions.flatMap((own, index) => (results[index]?.status === "ok" ? own.map((at) => facts.commands[at]) : [])),
+      );
+      const notify = (entry: OutboxEntry) =>
+        notifier.notify({ ...entry, commands: entry.commands.filter((one) => moved.has(one)), moved: true }, hooks, writeToClient);
+      this.#notified = Promise.all(entries.map(notify));
+    };
+    return { written, postReceive };
   }
 
   /** An update of a symbolic ref is shown under that name and under its target's, so that no alias gets around a rule for either. */
   async #expand({ commands, pushOptions = [] }: PushDetails): Promise<ExpandedPush> {
-    const { repository, caller, symbolicRefs } = this.#from;
+    const { repository, caller, symbolicRefs } = this.#target;
     const shown: HookedPush["commands"][number][] = [];
     const known = new Map<string, number>();
     const positionOf = ({ ref, oldOid, newOid }: RefUpdate) => {

@@ -10,7 +10,6 @@ import {
 import type { CatalogCaller, CatalogToken } from "../catalog/index.ts";
 import type { AuditEvent, AuditLog } from "../policy/audit/index.ts";
 import type { ProtectionChange } from "../refs/index.ts";
-import { AuditedWrite } from "./audited-write.ts";
 import type { CustomHooks } from "./custom-hooks/custom-hooks.ts";
 import type { Generations } from "./generations.ts";
 import type { ObjectPools } from "./object-pools.ts";
@@ -27,6 +26,7 @@ import type {
   RepositoryWrite,
   StorageStatus,
 } from "./repositories.ts";
+import { AuditedWrite } from "./write/audited-write.ts";
 
 interface Change {
   readonly name: KnownRepository;

@@ -1,8 +1,8 @@
 import { type ByteString, type Caller, CodedError, forEachInSlices, type MemoryReservation, type RepositoryName } from "../base/index.ts";
 import { type BundleHeader, type OpenBundle, openBundle } from "../git/index.ts";
 import { defaultHead, type RefUpdate, type RefView, zeroOid } from "../refs/index.ts";
-import { batchesOf, pushImport } from "./import-refs.ts";
 import type { CreateOptions, Repositories, RepositoryVersion } from "./repositories.ts";
+import { batchesOf, pushImport } from "./write/import-refs.ts";
 
 interface BundleRequest {
   readonly bundle: AsyncIterable<Uint8Array>;
@@ -31,7 +31,7 @@ export async function fetchBundle(
   for (const [index, updates] of batchesOf(await updatesOf(base, open, signal)).entries()) {
     await using write = await repositories.write(name, signal, caller);
     // The first batch has the objects of all, so they are checked before any ref moves.
-    await pushImport(write, { updates, pack: index === 0 ? open.pack : undefined }, "bundle", signal);
+    await pushImport(write, { origin: "bundle", commands: updates, pack: index === 0 ? open.pack : undefined }, signal);
   }
   if (head !== undefined) await repositories.setHead(name, head, signal, caller);
 }
@@ -51,7 +51,7 @@ export async function createFromBundle(
   const head = headOf(open);
   const options = { objectFormat: open.objectFormat, head: head ?? defaultHead, headChosen: head !== undefined };
   await using draft = await repositories.draft(name, { ...options, ...(expiresAtMs !== undefined && { expiresAtMs }) }, signal, caller);
-  await pushImport(draft, { updates: await updatesOf(draft.base, open, signal), pack: open.pack }, "bundle", signal);
+  await pushImport(draft, { origin: "bundle", commands: await updatesOf(draft.base, open, signal), pack: open.pack }, signal);
 }
 
 /** The updates that a bundle brings to a version. If there are none, its pack has been read. */

@@ -16,11 +16,8 @@ export { filesBelow, totalBytes } from "./files-below.ts";
 export type { Generations, RepositoryChange } from "./generations.ts";
 export { createGitSessions, type GitSessions } from "./git-sessions.ts";
 export type { PackInfo, RepackOptions, RepositoryHousekeeping, StoredVersion } from "./housekeeping.ts";
-export { importRefs } from "./import-refs.ts";
 export { isObjectPool } from "./object-pools.ts";
 export { openForRead, openForWrite } from "./open-for-caller.ts";
-export { type PushRefOptions, pushRef } from "./push-ref.ts";
-export { RefRefused } from "./ref-refused.ts";
 export { createFromRemote, fetchRemote } from "./remote-imports.ts";
 export { contentOf, createReplica, type Replica, type ReplicaTarget, replicate } from "./replicate.ts";
 export type {
@@ -35,5 +32,8 @@ export type {
 export { rewriteHistory } from "./rewrite-history.ts";
 export { createSmartHttp, type SmartHttp, type SmartHttpRequest } from "./smart-http.ts";
 export { StandaloneRepositories } from "./standalone/standalone-repositories.ts";
-export { writeRef } from "./write-ref.ts";
-export { type WantedRef, writeRefs } from "./write-refs.ts";
+export { importRefs } from "./write/import-refs.ts";
+export { type PushRefOptions, pushRef } from "./write/push-ref.ts";
+export { RefRefused } from "./write/ref-refused.ts";
+export { writeRef } from "./write/write-ref.ts";
+export { type WantedRef, writeRefs } from "./write/write-refs.ts";

@@ -1,7 +1,7 @@
 import { CodedError } from "../base/index.ts";
 import type { Git, Remote, RemoteFetch } from "../git/index.ts";
 import { defaultHead, isRefName, type RefUpdate } from "../refs/index.ts";
-import { importInto, importRefs, type RefTarget } from "./import-refs.ts";
+import { importInto, importRefs, type RefTarget } from "./write/import-refs.ts";
 
 /** A repository that gets refs from a remote. */
 export interface ImportTarget extends RefTarget {

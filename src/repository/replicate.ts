@@ -2,8 +2,8 @@ import { type ByteString, CodedError } from "../base/index.ts";
 import type { OpenBundle } from "../git/index.ts";
 import { defaultHead, isRefName, oidsByName, type RefUpdate, updatesBetween, zeroOid } from "../refs/index.ts";
 import type { HookFile } from "./custom-hooks/custom-hooks.ts";
-import { type ImportedObjects, importInto, importRefs, type RefTarget } from "./import-refs.ts";
 import type { CreateOptions, RepositoryVersion } from "./repositories.ts";
+import { type ImportedObjects, importInto, importRefs, type RefTarget } from "./write/import-refs.ts";
 
 /** Moves a repository's refs to `refs`. */
 type UseContent = (refs: ReadonlyMap<ByteString, string>, objects: ImportedObjects) => Promise<void>;

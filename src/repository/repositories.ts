@@ -2,12 +2,10 @@ import type { ByteString, Caller, QuarantineName, RepositoryName } from "../base
 import type { CatalogCaller, CatalogEntry, CatalogQuery, CatalogToken } from "../catalog/index.ts";
 import type {
   AdvertiseOptions,
-  CheckedPush,
   CommitGraph,
   GitObject,
   GitService,
   GraphRequest,
-  KnownObjects,
   ObjectDraft,
   ObjectInfo,
   ProgramOutput,
@@ -15,7 +13,6 @@ import type {
   ReadCommand,
   ReadObjectOptions,
   RepositoryView,
-  ServerPush,
   UploadPackOptions,
 } from "../git/index.ts";
 import type { ObjectFormat, ProtectedBranches, ProtectionChange, RefResult, RefSnapshot } from "../refs/index.ts";
@@ -23,6 +20,7 @@ import type { CustomHooks, HookFile } from "./custom-hooks/custom-hooks.ts";
 import type { Generations } from "./generations.ts";
 import type { ObjectPools } from "./object-pools.ts";
 import type { RepositoryLayout } from "./repository-layout.ts";
+import type { Origin, WriteRequest } from "./write/write-request.ts";
 
 /** What a listing shows about a repository. A standalone repository has generation 0. */
 export type RepositoryInfo = CatalogEntry;
@@ -108,26 +106,13 @@ export interface RepositoryVersion extends RefSnapshot, AsyncDisposable {
   uploadArchive(request: Uint8Array, signal: AbortSignal): AsyncIterable<ProgramOutput>;
 }
 
-export interface PushOptions {
+export interface ReceivePackOptions {
   /** The client waits for the response without ending the stream, as over SSH. Default false. */
   readonly staysOpen?: boolean | undefined;
   /** Refs that the client may not change, as values of `transfer.hideRefs`. Default: what the repository's configuration says. */
   readonly hideRefs?: readonly ByteString[] | undefined;
-  /** Gets the result of the push. */
+  /** Called once with the result of the push, even if the client has disconnected. Not called for an empty request. */
   readonly onReport?: (report: PushReport) => void;
-  /** Whether hooks run, GitLab's among them. Default true. */
-  readonly runsHooks?: boolean;
-  /**
-   * Default true. If false, the server changes the repository on a user's behalf: hooks run, but push restrictions do not apply, and HEAD
-   * is unchanged.
-   */
-  readonly isPush?: boolean;
-  /** Whether `receive.denyDeletes` and `receive.denyNonFastForwards` apply although `isPush` is false. Default false. */
-  readonly isRestricted?: boolean | undefined;
-  /** Whether the objects are existing history, from a backup for example, whose malformed metadata is accepted. Default false. */
-  readonly isImport?: boolean;
-  /** What is known of the objects without checking them. Default: nothing. */
-  readonly known?: KnownObjects | undefined;
 }
 
 /**
@@ -145,23 +130,23 @@ export interface RepositoryWrite extends AsyncDisposable {
   quarantineDir(): Promise<string>;
 
   /** Serves one push of `git-receive-pack`: takes the objects into the quarantine, checks them, commits, and reports on each ref. */
-  receivePack(body: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: PushOptions): AsyncIterable<Uint8Array>;
+  receivePack(body: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: ReceivePackOptions): AsyncIterable<Uint8Array>;
 
   /** The same for a push that the server makes itself. The results are in the order of its updates. Errors: those of `commit`. */
-  push(push: ServerPush, signal: AbortSignal, options?: PushOptions): Promise<readonly RefResult[]>;
+  push(request: WriteRequest<AsyncIterable<Uint8Array>>, signal: AbortSignal): Promise<readonly RefResult[]>;
 
   /**
    * Makes the objects of a pack durable although no ref reaches them. They stay until the repository is pruned. Errors: `git_failed`, those of
-   * `commit`; in an import, `failed_precondition` if the pack is refused.
+   * `commit`; in an import, `failed_precondition` if the pack is refused. Default origin: internal.
    */
-  keep(pack: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void>;
+  keep(pack: AsyncIterable<Uint8Array>, signal: AbortSignal, origin?: Origin): Promise<void>;
 
   /**
    * Makes checked objects durable and moves the refs. Each ref moves only if it has the old value that its update
    * names. The results are in the order of the updates. Errors: `repository_not_found`, `store_refuses_writes`,
    * `limit_exceeded`, `conflict`.
    */
-  commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]>;
+  commit(request: WriteRequest, signal: AbortSignal): Promise<readonly RefResult[]>;
 }
 
 export interface CreateOptions {

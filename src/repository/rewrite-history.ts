@@ -1,9 +1,9 @@
 import { type ByteString, CodedError, forEachInSlices } from "../base/index.ts";
 import type { Git, HistoryFilter } from "../git/index.ts";
 import { hasRefs, oidsByName, updatesBetween, zeroOid } from "../refs/index.ts";
-import { importRefs } from "./import-refs.ts";
 import type { ReplicaTarget } from "./replicate.ts";
 import type { RepositoryVersion } from "./repositories.ts";
+import { importRefs } from "./write/import-refs.ts";
 
 /**
  * Moves all refs to a filtered copy of their history, or none. No hooks run, and the old objects stay until the repository is pruned. Errors:

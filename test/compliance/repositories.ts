@@ -24,7 +24,7 @@ export function repositoriesCompliance(title: string, start: () => Promise<Repos
     const { scene, refsOf, headOf } = repositoryScenes(() => kind);
     const commit = async (name: RepositoryName, commands: readonly RefUpdate[], atomic = false): Promise<readonly RefResult[]> => {
       await using write = await repositories.write(name, neverAborted);
-      return await write.commit({ commands, atomic, pack: undefined }, neverAborted);
+      return await write.commit({ origin: "client", commands, atomic, pack: undefined }, neverAborted);
     };
     const reasons = (results: readonly RefResult[]) => results.map((result) => (result.status === "ok" ? "ok" : result.reason));
 
@@ -66,7 +66,7 @@ export function repositoriesCompliance(title: string, start: () => Promise<Repos
       const draft = () => repositories.draft(name, { ...plain, hooks }, neverAborted);
       const push = (write: RepositoryWrite, ...branches: string[]) => {
         const updates = [...branches.map((branch) => ({ ref: `refs/heads/${branch}`, oldOid: zero, newOid })), tag];
-        return write.push({ updates, pack: Readable.from([pack]) }, neverAborted, { isImport: true, runsHooks: false });
+        return write.push({ origin: "bundle", commands: updates, atomic: true, pack: Readable.from([pack]) }, neverAborted);
       };
       await using rejected = await draft();
       await using winner = await draft();
@@ -287,7 +287,12 @@ export function repositoriesCompliance(title: string, start: () => Promise<Repos
       const one = await s.work.commit("a.txt", "one\n");
       await s.work.git("push", "-q", "origin", "main");
       await using write = await repositories.write(s.name, neverAborted);
-      const push = { commands: [{ ref: "refs/heads/x", oldOid: zero, newOid: one }], atomic: false, pack: undefined };
+      const push = {
+        origin: "client" as const,
+        commands: [{ ref: "refs/heads/x", oldOid: zero, newOid: one }],
+        atomic: false,
+        pack: undefined,
+      };
       await expect(write.commit(push, AbortSignal.abort(new Error("client left")))).rejects.toThrow("client left");
       expect(Object.keys(await refsOf(s.name))).toEqual(["refs/heads/main"]);
     });

@@ -100,7 +100,7 @@ test("any bytes are a push request, an empty request, or cause a documented erro
     fc.asyncProperty(almostPackets, cuts, async (bytes, sizes) => {
       try {
         const request = await readPushRequest(new PktReader({ maxBytes: 1000 }, chunksOf(bytes, sizes)), "sha1");
-        for (const change of request?.changes ?? []) expect(change.ref).not.toBe("");
+        for (const change of request?.commands ?? []) expect(change.ref).not.toBe("");
       } catch (error) {
         expect(CodedError.is(error) && legalCodes.includes(error.code)).toBe(true);
       }

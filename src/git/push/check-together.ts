@@ -1,60 +1,70 @@
 import { join } from "node:path";
 import { CodedError } from "../../base/index.ts";
 import { isZeroOid, type LocalPack, type ObjectFormat, type RefUpdate } from "../../refs/index.ts";
-import type { CheckedTogether, CheckRequest, SmallPush } from "../git.ts";
 import { PackIndex } from "../objects/pack-index.ts";
 import type { Packer } from "../packing/packer.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import { Connectivity } from "./connectivity.ts";
 import { examineObjects } from "./examine-objects.ts";
-import { joinPacks } from "./join-packs.ts";
-import { checkObjectLimits, checkTreeTips, type ObjectLimitsDeps } from "./object-limits.ts";
-import { Quarantine, type QuarantineDeps } from "./quarantine.ts";
+import { PackIndexer } from "./index-pack.ts";
+import { joinPacks, type WholePack } from "./join-packs.ts";
+import { checkObjectLimits, checkTreeTips } from "./object-limits.ts";
+import type { QuarantineDeps } from "./quarantine.ts";
 import { BadPack } from "./unpack-problem.ts";
 
-export interface CheckTogetherDeps extends QuarantineDeps, ObjectLimitsDeps {
-  readonly packer: Packer;
-  readonly maxNewObjectBytes: number | undefined;
+/** A batch of pushes to check. */
+export interface CheckRequest {
+  /** An empty private directory for their objects. */
+  readonly quarantineDir: string;
+  readonly pushes: readonly { readonly commands: readonly RefUpdate[]; readonly pack: WholePack | undefined }[];
+  /** Whether the repository is known to contain every object that its objects reference. This makes the check cheaper. */
+  readonly complete: boolean;
+}
+
+/** The objects of a checked batch. All of them are needed to make any of its pushes durable. */
+export interface CheckedTogether {
+  /** Undefined if the pushes bring no objects. */
+  readonly pack: LocalPack | undefined;
+  /** The commands of all pushes, with the peeled objects of annotated tags. */
+  readonly commands: readonly RefUpdate[];
+  /** The positions of the pushes that must not be accepted as they are. The others then need a new check without their objects. */
+  readonly refused: ReadonlySet<number>;
+  /** Whether the repository stays complete with these objects: it contains every object that its objects reference. */
+  readonly complete: boolean;
 }
 
 /** See `Git.checkTogether`. */
 export async function checkTogether(
   view: RepositoryView,
   { quarantineDir, pushes, complete }: CheckRequest,
-  deps: CheckTogetherDeps,
+  deps: QuarantineDeps & { readonly packer: Packer },
   signal: AbortSignal,
 ): Promise<CheckedTogether> {
   const snapshot = await view.snapshot(signal);
   const { objectFormat } = view;
-  const quarantine = new Quarantine(quarantineDir, snapshot, deps);
-  const { directories } = quarantine;
-  const nonEmptyPacks = pushes.map(({ pack }) => pack).filter(({ objectCount }) => objectCount > 0);
+  const indexer = new PackIndexer(quarantineDir, snapshot, deps.gate, deps.fsckFlags.strict);
+  const { directories } = indexer;
+  const nonEmptyPacks = pushes.flatMap(({ pack }) => pack ?? []).filter(({ objectCount }) => objectCount > 0);
   await using connectivity = new Connectivity(deps.gate, directories);
   const indexed = await indexObjects(
-    quarantine,
+    indexer,
     connectivity,
     nonEmptyPacks.length > 0 ? joinPacks(nonEmptyPacks, objectFormat) : undefined,
     complete,
     signal,
   );
   if (indexed.pack) {
-    const objects = {
-      directories,
-      pack: indexed.pack,
-      isImport: false,
-      holdsPermit: !indexed.linksExist,
-      maxNewObjectBytes: deps.maxNewObjectBytes,
-    } as const;
+    const objects = { directories, pack: indexed.pack, checks: "strict", holdsPermit: !indexed.linksExist } as const;
     await checkObjectLimits(view, objects, deps, signal).catch(failGroup);
   }
   const staysComplete = complete && indexed.linksExist;
   let { pack } = indexed;
-  const owners = new Map<RefUpdate, SmallPush>();
-  for (const push of pushes) for (const command of push.commands) if (!isZeroOid(command.newOid)) owners.set(command, push);
+  const owners = new Map<RefUpdate, number>();
+  for (const [at, push] of pushes.entries()) for (const command of push.commands) if (!isZeroOid(command.newOid)) owners.set(command, at);
   const pushed = { directories, pack, connectivity: staysComplete ? undefined : connectivity };
   const { unfit, lacking, peeled, trees } = await examineObjects(view, pushed, [...owners.keys()], deps, signal);
   await checkTreeTips(view, directories, trees, deps, signal).catch(failGroup);
-  const refused = new Set([...unfit.keys(), ...lacking].map((command) => owners.get(command) as SmallPush));
+  const refused = new Set([...unfit.keys(), ...lacking].map((command) => owners.get(command) as number));
   const commands = pushes.flatMap((push) => push.commands).map((command) => withPeeled(command, peeled.get(command.newOid)));
   const duplicates = pack && !indexed.linksExist && refused.size === 0 ? await countDuplicates(pack, objectFormat) : 0;
   if (pack && duplicates > 0) {
@@ -79,7 +89,7 @@ interface Indexed {
 }
 
 async function indexObjects(
-  quarantine: Quarantine,
+  indexer: PackIndexer,
   connectivity: Connectivity,
   joined: Uint8Array | undefined,
   complete: boolean,
@@ -87,14 +97,14 @@ async function indexObjects(
 ): Promise<Indexed> {
   if (complete) {
     try {
-      return { pack: joined && (await quarantine.indexJoinedPack(joined, { followLinks: true }, signal)), linksExist: true };
+      return { pack: joined && (await indexer.indexJoinedPack(joined, { followLinks: true }, signal)), linksExist: true };
     } catch (error) {
       // Two pushes may contain the same object. Git checks links only if there are no duplicates.
       if (!CodedError.is(error, "git_failed") || !/appears twice/.test(String(error.fields["stderr"]))) throw error;
     }
   }
   // Permits are granted in request order, so this child never waits for the other.
-  const indexing = joined && quarantine.indexJoinedPack(joined, { followLinks: false }, signal);
+  const indexing = joined && indexer.indexJoinedPack(joined, { followLinks: false }, signal);
   connectivity.startEarly(signal);
   return { pack: await indexing, linksExist: false };
 }

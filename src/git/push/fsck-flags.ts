@@ -2,6 +2,9 @@ import { CodedError } from "../../base/index.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
 
+/** `lenient` is for existing history, from a backup for example: it may have malformed metadata, and only the operator's limits apply. */
+export type Strictness = "strict" | "lenient";
+
 /** The severity of an fsck finding. Only errors reject a push. */
 export type Severity = "error" | "warn" | "ignore";
 

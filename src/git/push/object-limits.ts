@@ -6,6 +6,7 @@ import { maxDirectories, maxTreeDepth, type ReadTrees, type TreeDepths } from ".
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import type { RepositoryView } from "../repository-view.ts";
+import type { Strictness } from "./fsck-flags.ts";
 import type { TipsDeps } from "./tips.ts";
 import { BadPack } from "./unpack-problem.ts";
 
@@ -16,18 +17,17 @@ const commitsPerWalk = 256;
 
 export interface ObjectLimitsDeps extends TipsDeps {
   readonly treeDepths: TreeDepths;
+  /** The operator's limit for objects of any type. */
+  readonly maxNewObjectBytes?: number | undefined;
 }
 
 /** New objects in a quarantine. */
-export interface NewObjects {
+interface NewObjects {
   readonly directories: GitDirectories;
   readonly pack: LocalPack;
-  /** Whether they are existing history, which only the operator's limit applies to. */
-  readonly isImport: boolean;
+  readonly checks: Strictness;
   /** Whether a child of the caller holds a permit. Further children then take none, or all permits could be held by callers that wait. */
   readonly holdsPermit?: boolean;
-  /** The operator's limit for objects of any type. */
-  readonly maxNewObjectBytes: number | undefined;
 }
 
 /** Checks the sizes of new objects and the depth of their trees. A small pack needs no child. Errors: `BadPack`, `git_failed`, the signal's reason. */
@@ -37,12 +37,13 @@ export async function checkObjectLimits(
   deps: ObjectLimitsDeps,
   signal: AbortSignal,
 ): Promise<void> {
-  const { directories, pack, isImport, maxNewObjectBytes } = pushed;
+  const { directories, pack } = pushed;
+  const isStrict = pushed.checks === "strict";
   // No object that this decodes can exceed the limit of its type.
-  const small = isImport ? undefined : await readSmallPack(pack, view.objectFormat);
-  const mustList = maxNewObjectBytes !== undefined || (!isImport && !small);
+  const small = isStrict ? await readSmallPack(pack, view.objectFormat) : undefined;
+  const mustList = deps.maxNewObjectBytes !== undefined || (isStrict && !small);
   const listed = mustList ? await checkSizes(view, pushed, deps, signal) : Buffer.alloc(0);
-  if (isImport) return;
+  if (!isStrict) return;
   const hashBytes = oidLength(view.objectFormat) / 2;
   if (small) {
     const read: ReadTrees = async (oids, visit) => {
@@ -66,12 +67,12 @@ export async function checkObjectLimits(
 }
 
 /** Returns the binary ids of the commits and tags. Objects that the repository has already pass: git completes a thin pack with such ones. */
-async function checkSizes(view: RepositoryView, pushed: NewObjects, { gate, pool }: TipsDeps, signal: AbortSignal): Promise<Buffer> {
-  const { isImport, maxNewObjectBytes = Number.POSITIVE_INFINITY } = pushed;
+async function checkSizes(view: RepositoryView, pushed: NewObjects, deps: ObjectLimitsDeps, signal: AbortSignal): Promise<Buffer> {
+  const { gate, pool, maxNewObjectBytes = Number.POSITIVE_INFINITY } = deps;
   const commitsAndTags: Buffer[] = [];
   for await (const objects of listObjects(gate, pushed, signal)) {
     for (const { oid, type, sizeBytes } of objects) {
-      const maxBytes = Math.min(maxNewObjectBytes, (isImport ? undefined : maxBytesByType[type]) ?? maxNewObjectBytes);
+      const maxBytes = Math.min(maxNewObjectBytes, (pushed.checks === "strict" ? maxBytesByType[type] : undefined) ?? maxNewObjectBytes);
       if (sizeBytes <= maxBytes || (await pool.with(view, signal, (catfile) => catfile.info(oid, signal)))) continue;
       const each = maxBytes === maxNewObjectBytes ? "object" : type;
       const message = `object ${oid} has ${sizeBytes} bytes, and the server takes at most ${maxBytes} for each ${each}`;

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { abortable, type Clock, CodedError, startDeadline } from "../../base/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
+import { parseWholePack, type WholePack } from "./join-packs.ts";
 
 /** A small pack that takes longer to arrive is not buffered whole. */
 const readAheadTimeoutMs = 500;
@@ -8,8 +9,7 @@ const readAheadTimeoutMs = 500;
 /** The body of a push after its commands. It can be read once. */
 export class PushBody implements AsyncIterator<Uint8Array> {
   readonly #source: AsyncIterator<Uint8Array>;
-  readonly #clock: Clock;
-  readonly #staysOpen: boolean;
+  readonly #staysOpen: { readonly clock: Clock } | undefined;
   /** A read of the source whose result has not been consumed yet. */
   #pending: Promise<IteratorResult<Uint8Array>> | undefined;
   #peeked: Buffer | undefined;
@@ -21,10 +21,9 @@ export class PushBody implements AsyncIterator<Uint8Array> {
   });
 
   /** With `staysOpen`, the client sends nothing after its pack, but does not end the stream either. */
-  constructor(source: AsyncIterable<Uint8Array>, clock: Clock, staysOpen = false) {
-    this.#clock = clock;
+  constructor(source: AsyncIterator<Uint8Array>, staysOpen?: { readonly clock: Clock }) {
     this.#staysOpen = staysOpen;
-    this.#source = source[Symbol.asyncIterator]();
+    this.#source = source;
   }
 
   async next(): Promise<IteratorResult<Uint8Array>> {
@@ -76,22 +75,22 @@ export class PushBody implements AsyncIterator<Uint8Array> {
     }
   }
 
-  /** Peeks at the rest of the body, which is a pack, if it has at most `maxBytes` and arrives in time. */
-  async readAhead(maxBytes: number, objectFormat: ObjectFormat): Promise<Buffer | undefined> {
-    const rest = await (this.#staysOpen ? this.#peekPack(maxBytes + 1, objectFormat) : this.#peek(maxBytes + 1));
-    return rest.length <= maxBytes ? rest : undefined;
+  /** The rest of the body, if it is an undamaged pack of at most `maxBytes` that arrives in time. It stays in the body. */
+  async peekWholePack(maxBytes: number, objectFormat: ObjectFormat): Promise<WholePack | undefined> {
+    const rest = await (this.#staysOpen ? this.#peekPack(maxBytes + 1, objectFormat, this.#staysOpen.clock) : this.#peek(maxBytes + 1));
+    return rest.length <= maxBytes ? parseWholePack(rest, objectFormat) : undefined;
   }
 
   /**
    * Peeks up to the pack's trailing checksum, or at least `maxBytes`. A client that has sent a damaged pack waits for the response, so this
    * has a short timeout.
    */
-  async #peekPack(maxBytes: number, objectFormat: ObjectFormat): Promise<Buffer> {
+  async #peekPack(maxBytes: number, objectFormat: ObjectFormat, clock: Clock): Promise<Buffer> {
     const hash = createHash(objectFormat);
     const chunks: Uint8Array[] = [];
     // The last bytes, which may be the checksum.
     let tail: Buffer = Buffer.alloc(0);
-    using deadline = startDeadline(this.#clock, readAheadTimeoutMs);
+    using deadline = startDeadline(clock, readAheadTimeoutMs);
     for (let length = 0; length < maxBytes; length += chunks.at(-1)?.length ?? 0) {
       if (!this.#peeked && !this.#isEnded) await abortable(this.#read(), deadline.signal).catch(() => {});
       if (deadline.signal.aborted) break;

@@ -1,6 +1,25 @@
 import type { Clock } from "../../base/index.ts";
 import { keepAlivePkt, sideBand } from "../protocol/side-band.ts";
-import type { MessageQueue } from "./message-queue.ts";
+
+/** Side-band messages waiting to be sent. The writer limits their number. */
+export class MessageQueue {
+  #chunks: Uint8Array[] = [];
+  #wake: (() => void) | undefined;
+
+  put(chunk: Uint8Array): void {
+    this.#chunks.push(chunk);
+    this.#wake?.();
+  }
+
+  take(): Uint8Array[] {
+    return this.#chunks.splice(0);
+  }
+
+  /** Calls `fn` at the next `put`. */
+  onPut(fn: (() => void) | undefined): void {
+    this.#wake = fn;
+  }
+}
 
 /** Passes on the progress lines in the stderr of index-pack. Error messages are sent after it has ended, if the pack is refused. */
 export function progressFilter(messages: MessageQueue): (chunk: Uint8Array) => void {

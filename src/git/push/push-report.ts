@@ -1,9 +1,8 @@
 import { CodedError, nextSlice } from "../../base/index.ts";
 import type { RefResult, RefUpdate } from "../../refs/index.ts";
-import type { PushReport } from "../git.ts";
 import { encodePktString } from "../protocol/pkt-line.ts";
 import { sideBand } from "../protocol/side-band.ts";
-import type { WireRequest } from "./push-request.ts";
+import type { PushRequest } from "./push-request.ts";
 
 /** The results of a push. */
 export interface PushOutcome {
@@ -11,6 +10,16 @@ export interface PushOutcome {
   readonly unpackError: string | undefined;
   /** In the order of the commands. */
   readonly results: readonly RefResult[];
+}
+
+/** How a push ended. */
+export interface PushReport {
+  /** The requested ref updates. */
+  readonly changes: readonly RefUpdate[];
+  /** Why each of these refs did not move, in the same order. Undefined if it did. */
+  readonly reasons: readonly (string | undefined)[];
+  /** Undefined if the outcome of every ref is known. */
+  readonly error: unknown;
 }
 
 /** The reason reported for a ref that may or may not have been updated. */
@@ -35,7 +44,7 @@ export async function reportOf(changes: readonly RefUpdate[], writing: Promise<r
 const reportChunkBytes = 256 * 1024;
 
 /** The report on a push, in the form that the client's capabilities ask for. */
-export async function* pushReport(request: WireRequest, outcome: PushOutcome): AsyncGenerator<Uint8Array, void, undefined> {
+export async function* pushReport(request: PushRequest, outcome: PushOutcome): AsyncGenerator<Uint8Array, void, undefined> {
   const { capabilities } = request;
   const sideBanded = capabilities.has("side-band-64k");
   if (!capabilities.has("report-status") && !capabilities.has("report-status-v2")) return;

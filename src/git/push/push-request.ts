@@ -4,17 +4,13 @@ import type { PktReader } from "../protocol/pkt-line.ts";
 
 /** The part of a push before its pack. */
 export interface PushRequest {
-  readonly changes: readonly RefUpdate[];
+  readonly commands: readonly RefUpdate[];
   readonly atomic: boolean;
   readonly showsProgress: boolean;
   /** Undefined if the client names none. */
   readonly objectFormat: string | undefined;
   readonly shallowOids: readonly string[];
   readonly pushOptions: readonly ByteString[];
-}
-
-/** The request of a git client. */
-export interface WireRequest extends PushRequest {
   readonly capabilities: ReadonlySet<string>;
 }
 
@@ -33,15 +29,15 @@ export async function readPushRequest(
   reader: PktReader,
   objectFormat: ObjectFormat,
   memory?: MemoryReservation,
-): Promise<WireRequest | undefined> {
-  const changes: RefUpdate[] = [];
+): Promise<PushRequest | undefined> {
+  const commands: RefUpdate[] = [];
   const shallowOids: string[] = [];
   let capabilities: ReadonlySet<string> | undefined;
   // Ids of both formats are read, so that a client of the other format gets a readable refusal.
   for (;;) {
     const pkt = await reader.next();
     if (!pkt) {
-      if (changes.length === 0 && shallowOids.length === 0) return undefined;
+      if (commands.length === 0 && shallowOids.length === 0) return undefined;
       throw new CodedError("protocol_error", "push ends inside its commands", { clientText: "the remote end hung up unexpectedly" });
     }
     if (pkt.type === "flush") break;
@@ -52,7 +48,7 @@ export async function readPushRequest(
     const shallow = /^shallow ([0-9a-f]{40}|[0-9a-f]{64})$/.exec(line);
     if (shallow) shallowOids.push(shallow[1] ?? "");
     else {
-      changes.push(parseChange(line));
+      commands.push(parseChange(line));
       capabilities ??= new Set(
         nul < 0
           ? []
@@ -62,18 +58,18 @@ export async function readPushRequest(
               .split(" "),
       );
     }
-    if (changes.length + shallowOids.length > maxChanges) {
+    if (commands.length + shallowOids.length > maxChanges) {
       throw new CodedError("limit_exceeded", `a push may change at most ${maxChanges} refs; push them in parts`, { maxChanges });
     }
   }
-  if (changes.length === 0) return undefined;
+  if (commands.length === 0) return undefined;
   const known = capabilities ?? new Set<string>();
   const pushOptions = known.has("push-options") ? await readPushOptions(reader) : [];
   const declaredFormat = [...known].find((word) => word.startsWith("object-format="))?.slice("object-format=".length);
-  const wrongLength = changes.some((change) => change.oldOid.length !== oidLength(objectFormat));
+  const wrongLength = commands.some(({ oldOid }) => oldOid.length !== oidLength(objectFormat));
   const format = declaredFormat ?? (wrongLength ? "another one" : undefined);
   const showsProgress = known.has("side-band-64k") && !known.has("quiet");
-  return { changes, capabilities: known, atomic: known.has("atomic"), showsProgress, objectFormat: format, shallowOids, pushOptions };
+  return { commands, capabilities: known, atomic: known.has("atomic"), showsProgress, objectFormat: format, shallowOids, pushOptions };
 }
 
 function parseChange(line: string): RefUpdate {

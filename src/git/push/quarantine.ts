@@ -1,129 +1,146 @@
-import { readdir, readFile, rename, stat } from "node:fs/promises";
-import { join } from "node:path";
-import { CodedError, makeDir } from "../../base/index.ts";
-import type { LocalPack } from "../../refs/index.ts";
-import { packedFiles } from "../packing/packed-files.ts";
-import { feed } from "../processes/feed.ts";
+import { type ByteString, CodedError } from "../../base/index.ts";
+import { type LocalPack, missingObjects, type RefUpdate, type Rejection } from "../../refs/index.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
-import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
+import { type GitInvocation, gitFailed } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
-import type { ChildExit } from "../processes/spawner.ts";
-import type { RepositorySnapshot } from "../repository-view.ts";
-import type { FsckFlags } from "./fsck-flags.ts";
-import { hasFsckFinding } from "./unpack-problem.ts";
+import type { RepositorySnapshot, RepositoryView } from "../repository-view.ts";
+import { Connectivity } from "./connectivity.ts";
+import { examineObjects } from "./examine-objects.ts";
+import type { FsckFlags, Strictness } from "./fsck-flags.ts";
+import { PackIndexer } from "./index-pack.ts";
+import { checkObjectLimits, checkTreeTips, type ObjectLimitsDeps } from "./object-limits.ts";
+import type { PushBody } from "./push-body.ts";
+import { type MessageQueue, progressFilter } from "./push-progress.ts";
+import { BadPack, unpackProblem } from "./unpack-problem.ts";
 
-export interface QuarantineDeps {
-  readonly gate: ProcessGate;
-  readonly fsckFlags: FsckFlags;
-}
-
-export interface IndexPackOptions {
+export interface PackLimits {
+  /** The pack of a push may have this many bytes. Default: 32 GiB. */
   readonly maxPackBytes: number;
-  /** Whether all objects that the pack references are known to exist. Default: git checks that. */
-  readonly linksExist?: boolean;
-  readonly onStderr: ((chunk: Uint8Array) => void) | undefined;
-  readonly signal: AbortSignal;
+  /** The objects of a push may have this many bytes each, unpacked. Default: any number. */
+  readonly maxNewObjectBytes?: number | undefined;
 }
 
-/** A completed pack of more bytes is not held in memory. */
-const maxCompletedBytes = 1024 ** 2;
+export interface QuarantineDeps extends ObjectLimitsDeps, PackLimits {
+  readonly fsckFlags: Readonly<Record<Strictness, FsckFlags>>;
+}
 
-/** Holds the objects of one push until its refs move. Only the checks of this push can read them. */
+export interface QuarantineOptions {
+  /** A private directory on the same disk as the repository's objects. The caller removes it. */
+  readonly dir: string;
+  /** Default: strict. */
+  readonly checks?: Strictness;
+  /** Whether its git directory has the refs. Default false. */
+  readonly withRefs?: boolean;
+}
+
+interface ReceiveOptions {
+  readonly maxPackBytes: number;
+  /** Whether all objects that the pack references are known to exist. Otherwise git checks that. */
+  readonly linksExist: boolean;
+  readonly progress: MessageQueue | undefined;
+}
+
+interface ExamineOptions {
+  readonly pack: LocalPack | undefined;
+  /** Whether nothing can be missing from the history of an object that exists. */
+  readonly isConnected: boolean;
+  /** The commits at which the client's history ends. */
+  readonly shallowOids: readonly string[] | undefined;
+}
+
+interface Findings {
+  readonly refusals: ReadonlyMap<RefUpdate, Rejection>;
+  /** The peeled object of each annotated tag. */
+  readonly peeled: ReadonlyMap<string, string>;
+  readonly lacksObjects: boolean;
+}
+
+/** Holds the new objects of one write until its refs move. Only its checks and hooks can read them. */
 export class Quarantine {
   readonly directories: GitDirectories;
-  readonly #packDir: string;
+  readonly #view: RepositoryView;
+  readonly #checks: Strictness;
+  readonly #indexer: PackIndexer;
   readonly #deps: QuarantineDeps;
 
-  constructor(quarantineDir: string, snapshot: RepositorySnapshot, deps: QuarantineDeps) {
-    this.directories = { gitDir: snapshot.gitDir, objectDir: quarantineDir, alternates: [snapshot.objectDir] };
-    this.#packDir = join(quarantineDir, "pack");
+  private constructor(view: RepositoryView, snapshot: RepositorySnapshot, options: QuarantineOptions, deps: QuarantineDeps) {
+    this.#view = view;
+    this.#checks = options.checks ?? "strict";
+    this.#indexer = new PackIndexer(options.dir, snapshot, deps.gate, deps.fsckFlags[this.#checks]);
     this.#deps = deps;
+    this.directories = this.#indexer.directories;
   }
 
-  /** Makes the directories that git expects, also where another program has removed the quarantine. */
-  async prepare(): Promise<void> {
-    await makeDir(this.#packDir);
+  static async open(view: RepositoryView, options: QuarantineOptions, deps: QuarantineDeps, signal: AbortSignal): Promise<Quarantine> {
+    const quarantine = new Quarantine(view, await view.snapshot(signal, { withRefs: options.withRefs === true }), options, deps);
+    await quarantine.#indexer.prepare();
+    return quarantine;
   }
 
-  /** Indexes and checks the pack in `source`. Errors: `git_failed` if git refuses the pack; those of `source`. */
-  async indexPack(source: AsyncIterator<Uint8Array>, options: IndexPackOptions): Promise<LocalPack> {
-    await this.prepare();
-    const exit = await this.#indexStream(source, options);
-    if (exit.code === 0) return { ...(await this.#received()), linksExist: true };
-    const complete = exit.code === undefined || hasFsckFinding(exit.stderr) ? undefined : await this.#recoverRejectedPack();
-    if (complete === undefined) throw gitFailed("index-pack", exit);
-    // Some refs may not need the object that the pack lacks. Index it again without that check; each ref is checked later.
-    const secondExit = await this.#indexFile(complete, options.signal);
-    if (secondExit.code === 0) return await this.#received();
-    throw gitFailed("index-pack", hasFsckFinding(secondExit.stderr) ? secondExit : exit);
+  /** Indexes and checks the pack of a push, and reads the body to its end. Undefined if it has no objects. Errors: see `unpackProblem`. */
+  async receive(
+    body: PushBody,
+    { maxPackBytes, linksExist, progress }: ReceiveOptions,
+    signal: AbortSignal,
+  ): Promise<LocalPack | undefined> {
+    const objectCount = await body.packObjectCount();
+    if (objectCount === undefined) throw new BadPack("the push has no pack");
+    if (objectCount === 0) {
+      if (await body.takeEmptyPack(this.#view.objectFormat)) return undefined;
+      throw new BadPack("pack is corrupted");
+    }
+    const pack = await this.#indexer.indexPack(body, { maxPackBytes, linksExist, onStderr: progress && progressFilter(progress), signal });
+    await body.drain(maxPackBytes);
+    await checkObjectLimits(this.#view, { directories: this.directories, pack, checks: this.#checks }, this.#deps, signal);
+    return pack;
   }
 
-  /**
-   * Indexes and checks a pack that may have duplicate objects, which `indexPack` refuses. Errors: `git_failed` if git refuses the pack,
-   * perhaps only because an old git supports no severities here.
-   */
-  async indexJoinedPack(pack: Uint8Array, { followLinks }: { readonly followLinks: boolean }, signal: AbortSignal): Promise<LocalPack> {
-    const flags = ["--stdin", "--fix-thin", "--no-rev-index", this.#deps.fsckFlags[followLinks ? "strict" : "objects"]];
-    const { text, exit } = await readOutput(this.#deps.gate, { command: "index-pack", flags, directories: this.directories }, pack, signal);
-    const id = /^pack\t([0-9a-f]+)\n$/.exec(text)?.[1];
-    if (exit.code !== 0 || id === undefined) throw gitFailed("index-pack", exit);
-    const base = join(this.#packDir, `pack-${id}`);
-    const files = { packFile: `${base}.pack`, indexFile: `${base}.idx` };
-    // Git has completed a thin pack, perhaps with large objects. Its id is its checksum, with which it ends.
-    const isUnchanged = Buffer.from(id, "hex").equals(pack.subarray(-id.length / 2));
-    if (!isUnchanged && (await stat(files.packFile)).size > maxCompletedBytes) return await packedFiles(base);
-    const [index, packed] = await Promise.all([readFile(files.indexFile), isUnchanged ? pack : readFile(files.packFile)]);
-    return { ...files, objectCount: new DataView(packed.buffer, packed.byteOffset).getUint32(8), content: { pack: packed, index } };
+  /** Indexes and checks a pack for no ref. Errors: `git_failed`; with lenient checks, `failed_precondition`. */
+  async take(pack: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<LocalPack> {
+    const { maxPackBytes } = this.#deps;
+    try {
+      return await this.#indexer.indexPack(pack[Symbol.asyncIterator](), { maxPackBytes, onStderr: undefined, signal });
+    } catch (cause) {
+      const problem = this.#checks === "lenient" ? unpackProblem(cause, this.directories) : undefined;
+      if (!problem) throw cause;
+      throw new CodedError("failed_precondition", `the repository refuses the objects of the source: ${problem.reason}`, {}, { cause });
+    }
   }
 
-  async #indexStream(source: AsyncIterator<Uint8Array>, options: IndexPackOptions): Promise<ChildExit> {
-    await using child = await this.#deps.gate.start(
-      {
-        command: "index-pack",
-        flags: [
-          "--stdin",
-          "--fix-thin",
-          this.#deps.fsckFlags[options.linksExist ? "objects" : "strict"],
-          `--max-input-size=${options.maxPackBytes}`,
-          ...(options.onStderr ? ["--show-resolving-progress"] : []),
-        ],
-        directories: this.directories,
-        ...(options.onStderr ? { onStderr: options.onStderr } : {}),
-      },
-      options.signal,
-    );
-    child.stdout.resume();
-    const { error } = await feed(source, child.stdin, child.exited);
-    if (error !== undefined) throw error;
-    const exit = await child.exited;
-    options.signal.throwIfAborted();
-    return exit;
+  /** Finds the updates whose objects are missing or of the wrong type. None of them may be a deletion. */
+  async examine(updates: readonly RefUpdate[], { pack, isConnected, shallowOids }: ExamineOptions, signal: AbortSignal): Promise<Findings> {
+    const { directories } = this;
+    await using connectivity = new Connectivity(this.#deps.gate, directories);
+    const pushed = { directories, pack, connectivity: isConnected ? undefined : connectivity };
+    const { unfit, lacking, peeled, trees } = await examineObjects(this.#view, pushed, updates, this.#deps, signal);
+    if (this.#checks === "strict") await checkTreeTips(this.#view, directories, trees, this.#deps, signal);
+    const refusals = new Map(unfit);
+    const isShallow = lacking.length > 0 && shallowOids?.length && !(await this.#hasAll(shallowOids, signal));
+    for (const update of lacking) refusals.set(update, { ...missingObjects, ...(isShallow && { reason: "shallow update not allowed" }) });
+    return { refusals, peeled, lacksObjects: lacking.length > 0 };
   }
 
-  async #indexFile(packFile: string, signal: AbortSignal): Promise<ChildExit> {
-    await using child = await this.#deps.gate.start(
-      { command: "index-pack", flags: [this.#deps.fsckFlags.objects], operands: { path: packFile }, directories: this.directories },
-      signal,
-    );
-    child.stdout.resume();
-    child.stdin.end();
-    const exit = await child.exited;
-    signal.throwIfAborted();
-    return exit;
+  /** The refs among `commands` whose new value needs objects that neither the repository nor the quarantine has. */
+  async disconnected(commands: readonly RefUpdate[], signal: AbortSignal): Promise<readonly ByteString[]> {
+    await using connectivity = new Connectivity(this.#deps.gate, this.directories);
+    return await connectivity.disconnected(this.#view, commands, signal);
   }
 
-  /** The pack that index-pack refused. It left the file behind. */
-  async #recoverRejectedPack(): Promise<string | undefined> {
-    const names = (await readdir(this.#packDir)).filter((name) => name.startsWith("tmp_pack_"));
-    if (names.length !== 1) return undefined;
-    const packFile = join(this.#packDir, "pack-incomplete.pack");
-    await rename(join(this.#packDir, names[0] as string), packFile);
-    return packFile;
+  /** Whether an update's new commit has its old one in its history. Errors: `git_failed`. */
+  async isFastForward({ oldOid, newOid }: RefUpdate, signal: AbortSignal): Promise<boolean> {
+    const operands = { revisions: [oldOid, newOid] };
+    const invocation: GitInvocation = { command: "merge-base", flags: ["--is-ancestor"], operands, directories: this.directories };
+    const { exit } = await readOutput(this.#deps.gate, invocation, "", signal);
+    // A client can name any old value, also one that is no commit of the repository.
+    if (exit.code === 1 || /^fatal: Not a valid commit name/m.test(exit.stderr)) return false;
+    if (exit.code !== 0) throw gitFailed("merge-base", exit);
+    return true;
   }
 
-  async #received(): Promise<LocalPack> {
-    const name = (await readdir(this.#packDir)).find((candidate) => candidate.startsWith("pack-") && candidate.endsWith(".pack"));
-    if (name === undefined) throw new CodedError("git_failed", "git wrote no pack");
-    return await packedFiles(join(this.#packDir, name.slice(0, -".pack".length)));
+  #hasAll(oids: readonly string[], signal: AbortSignal): Promise<boolean> {
+    return this.#deps.pool.with(this.#view, signal, async (catfile) => {
+      for (const oid of oids) if (!(await catfile.info(oid, signal))) return false;
+      return true;
+    });
   }
 }

@@ -1,9 +1,9 @@
 import type { RepositoryPin } from "../../cache/index.ts";
-import type { CheckedPush } from "../../git/index.ts";
 import { initialHead, type RefResult } from "../../refs/index.ts";
 import type { PoolIncarnation } from "../../storage/index.ts";
 import { initialRefs } from "../initial-refs.ts";
 import type { DraftOptions } from "../repositories.ts";
+import { originRules, type WriteRequest } from "../write/write-request.ts";
 import { ClusteredWrite, type ClusteredWriteDeps } from "./clustered-write.ts";
 import type { StoredCustomHooks } from "./stored-custom-hooks.ts";
 
@@ -30,18 +30,18 @@ export class ClusteredDraft extends ClusteredWrite {
     return this.#repoId;
   }
 
-  override async commit(push: CheckedPush, signal: AbortSignal, prerequisite?: Promise<unknown>): Promise<readonly RefResult[]> {
-    const { commands, pack, isPush = true } = push;
+  override async commit(push: WriteRequest, signal: AbortSignal): Promise<readonly RefResult[]> {
+    const { commands, pack, origin, outbox } = push;
     const { storage, cache, linkedPacks, customHooks, caller, onCommitted } = this.#deps;
     const { hooks = [], ...options } = this.#options;
     const { results, refs } = await initialRefs(commands, options.objectFormat);
     if (!refs) return results;
-    const head = (isPush && !options.headChosen && initialHead(refs)) || options.head;
+    const head = (originRules[origin].setsHead && !options.headChosen && initialHead(refs)) || options.head;
     const packs = await this.packsToStore(push, head, signal);
     const attach = async (incarnation: PoolIncarnation, limited: AbortSignal) => {
       if (hooks.length > 0) await customHooks.attach(this.#path, incarnation, hooks, limited);
     };
-    await prerequisite;
+    await outbox?.written;
     const generation = await storage.create(
       this.#path,
       { ...options, head, actor: caller?.user ?? "", content: { refs, packs, attach } },

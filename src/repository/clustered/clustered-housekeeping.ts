@@ -337,6 +337,7 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
     const wanted: (readonly RefUpdate[])[] = [changed];
     for (const pack of hasGrace ? added : [])
       wanted.push(await objectsAsUpdates(`${packBaseIn(objectDir, newest, pack)}.idx`, objectFormat));
-    return (await git.disconnected(view, scratch.dir, wanted.flat(), signal)).length > 0;
+    const quarantine = await git.quarantine(view, { dir: scratch.dir }, signal);
+    return (await quarantine.disconnected(wanted.flat(), signal)).length > 0;
   }
 }

@@ -1,20 +1,21 @@
+import { stat } from "node:fs/promises";
 import { type ByteString, type Caller, CodedError, unknownCaller } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
-import type { CheckedPush, ReceivePackOptions, ServerPush, SmallPush } from "../../git/index.ts";
+import type { WholePack } from "../../git/index.ts";
 import type { PushHooks } from "../../hooks/index.ts";
-import type { LocalPack, PushRestrictions, RefResult, RefUpdate } from "../../refs/index.ts";
+import type { LocalPack, PushRestrictions, RefResult } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
 import type { TaskTracker } from "../../tasks/index.ts";
-import { isRestricted } from "../is-restricted.ts";
-import type { PushOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
+import type { RepositoryVersion, RepositoryWrite } from "../repositories.ts";
+import { PipelineWrite } from "../write/pipeline-write.ts";
+import { type Origin, originRules, type WriteRequest } from "../write/write-request.ts";
 import { CacheRepair } from "./cache-repair.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version.ts";
-import { disconnectedRefs } from "./disconnected-refs.ts";
 import { packsToStore } from "./first-push.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { objectsAsUpdates } from "./objects-as-updates.ts";
+import { disconnectedRefs, publishRequest } from "./publish-request.ts";
 import type { PushBatcher } from "./push-batcher.ts";
-import { type BatchedPush, isBatchable } from "./queued-push.ts";
 import { ScratchDirs } from "./scratch-dirs.ts";
 
 export interface ClusteredWriteDeps extends ClusteredVersionDeps {
@@ -34,8 +35,11 @@ export interface ClusteredWriteDeps extends ClusteredVersionDeps {
   readonly onCommitted: (generation: Generation, cached: Promise<unknown>) => void;
 }
 
+/** Merging a larger pack would delay the other pushes of its batch. A completed thin pack is much larger than what its client sent. */
+const maxCheckedBytes = 512 * 1024;
+
 /** A write to a pinned generation. It uploads its packs, then commits with one create-only PUT. */
-export class ClusteredWrite implements RepositoryWrite {
+export class ClusteredWrite extends PipelineWrite implements RepositoryWrite {
   readonly base: RepositoryVersion;
   readonly #pin: RepositoryPin;
   readonly #deps: ClusteredWriteDeps;
@@ -48,6 +52,9 @@ export class ClusteredWrite implements RepositoryWrite {
   #quarantine: ReturnType<RepositoryCache["quarantine"]> | undefined;
 
   constructor(pin: RepositoryPin, deps: ClusteredWriteDeps) {
+    const { storageName, caller = unknownCaller } = deps;
+    const { path: relativePath, n: base, poolId, repoId } = pin.generation;
+    super(pin, { repository: { storageName, relativePath }, caller, base, incarnation: { poolId, repoId } }, deps);
     this.base = new ClusteredVersion(pin, deps);
     this.#pin = pin;
     this.#deps = deps;
@@ -65,84 +72,40 @@ export class ClusteredWrite implements RepositoryWrite {
     return (await this.#quarantine).dir;
   }
 
-  async *receivePack(
-    body: AsyncIterable<Uint8Array>,
-    signal: AbortSignal,
-    options: PushOptions = {},
-  ): AsyncGenerator<Uint8Array, void, undefined> {
-    const steps = await this.#steps(options, signal);
-    try {
-      yield* this.#deps.git.receivePack(this.#pin, body, steps);
-    } catch (error) {
-      // The response has begun, so this push fails. The next push finds repaired files.
-      await this.#damage.afterError(error, signal);
-      throw error;
-    }
+  override repair(signal: AbortSignal, error?: unknown): Promise<boolean> {
+    return error === undefined ? this.#damage.afterMissingObjects(signal) : this.#damage.afterError(error, signal);
   }
 
-  async push(push: ServerPush, signal: AbortSignal, options: PushOptions = {}): Promise<readonly RefResult[]> {
-    return await this.#deps.git.push(this.#pin, push, await this.#steps(options, signal)).catch(async (error: unknown) => {
-      await this.#damage.afterError(error, signal);
-      throw error;
-    });
-  }
-
-  /** What a push does besides the checks of its objects. A push that a hook may refuse joins a batch only after its hooks. */
-  async #steps({ runsHooks = true, ...options }: PushOptions, signal: AbortSignal): Promise<ReceivePackOptions> {
-    const { batcher, pushHooks, storageName, caller = unknownCaller } = this.#deps;
-    const { path: relativePath, n: base, symbolicRefs, poolId, repoId } = this.#pin.generation;
-    const inspection = runsHooks
-      ? await pushHooks.begin({ repository: { storageName, relativePath }, caller, base, symbolicRefs, incarnation: { poolId, repoId } })
-      : undefined;
-    const joinsAfterHooks = inspection?.mayRefuse === true;
-    const publish = async (push: CheckedPush, limited: AbortSignal, enqueued?: Promise<unknown>) =>
-      (joinsAfterHooks ? await this.#joinApproved(push, limited, enqueued) : undefined) ?? (await this.commit(push, limited, enqueued));
-    const join = (push: SmallPush, limited: AbortSignal, enqueued?: Promise<unknown>) => this.#join(push, limited, enqueued);
-    return {
-      quarantineDir: () => this.quarantineDir(),
-      maxPackBytes: caller.maxPackBytes,
-      ...options,
-      signal,
-      isComplete: () => this.#isComplete(),
-      repair: (limited) => this.#damage.afterMissingObjects(limited),
-      inspection,
-      beforeReport: () => this.#verifyIfUncommitted(),
-      publish: inspection?.through(publish) ?? publish,
-      ...(batcher && !joinsAfterHooks && { join: inspection?.through(join) ?? join }),
-    };
-  }
-
-  async #joinApproved(push: CheckedPush, signal: AbortSignal, prerequisite?: Promise<unknown>): Promise<readonly RefResult[] | undefined> {
-    if (!(await isBatchable(push, this.#pin))) return undefined;
-    const staysComplete = push.pack?.linksExist === true && this.#isComplete();
-    return await this.#join({ ...push, checkedOn: this.#pin.generation, staysComplete }, signal, prerequisite);
-  }
-
-  /** Undefined if nothing was written, and the push is to be served alone. */
-  async #join(push: BatchedPush, signal: AbortSignal, prerequisite?: Promise<unknown>): Promise<readonly RefResult[] | undefined> {
-    const { batcher, caller = unknownCaller, verifyBase } = this.#deps;
+  async batch(request: WriteRequest<WholePack | LocalPack>, signal: AbortSignal): Promise<readonly RefResult[] | undefined> {
+    const { batcher, verifyBase } = this.#deps;
+    const { pack } = request;
+    if (!pack || ("packFile" in pack && (await stat(pack.packFile)).size > maxCheckedBytes)) return undefined;
+    const source = { base: this.#pin.generation, actor: this.caller.user, staysComplete: "packFile" in pack && this.#staysComplete(pack) };
     this.#verifyBase = undefined;
-    const results = await batcher?.join(push, { generation: this.#pin.generation, actor: caller.user, prerequisite }, signal);
+    const results = await batcher?.join(request, source, signal);
     // The batcher rejects stale old values by itself.
     if (!results?.some(({ status }) => status !== "rejected")) this.#verifyBase = verifyBase;
     return results;
   }
 
-  async #verifyIfUncommitted(): Promise<void> {
+  async verifyBase(): Promise<void> {
     const verify = this.#verifyBase;
     this.#verifyBase = undefined;
     await verify?.();
   }
 
-  async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void> {
-    const pack = await this.#deps.git.takePack(this.#pin, await this.quarantineDir(), objects, signal, options);
+  async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal, origin: Origin = "internal"): Promise<void> {
+    const dir = await this.quarantineDir();
+    const quarantine = await this.#deps.git.quarantine(this.#pin, { dir, checks: originRules[origin].checks }, signal);
+    const pack = await quarantine.take(objects, signal);
     if (pack.objectCount === 0) return;
-    await this.commit({ commands: [], atomic: true, pack, isPush: false }, signal);
+    await this.commit({ origin, commands: [], atomic: true, pack }, signal);
     const { path, pruneEpoch, objectFormat } = this.#pin.generation;
     const newest = this.#deps.storage.lastKnown(path)?.generation;
     if (!newest || newest.pruneEpoch === pruneEpoch) return;
     // The new objects may reuse unreachable ones that a prune has dropped meanwhile. With no ref to update, the commit did not check that.
-    if ((await this.#disconnected(newest, await objectsAsUpdates(pack.indexFile, objectFormat), signal)).length === 0) return;
+    const updates = await objectsAsUpdates(pack.indexFile, objectFormat);
+    if ((await disconnectedRefs(newest, dir, updates, this.#deps, signal)).length === 0) return;
     throw new CodedError(
       "conflict",
       "the repository was pruned during the request; try again",
@@ -151,33 +114,18 @@ export class ClusteredWrite implements RepositoryWrite {
     );
   }
 
-  /** See `PublishRequest.prerequisite`. */
-  async commit(push: CheckedPush, signal: AbortSignal, prerequisite?: Promise<unknown>): Promise<readonly RefResult[]> {
-    const { storage, cache, git, linkedPacks, pushRestrictions, caller = unknownCaller } = this.#deps;
+  async commit(request: WriteRequest, signal: AbortSignal): Promise<readonly RefResult[]> {
+    const { storage, cache, linkedPacks } = this.#deps;
+    const { origin, commands } = request;
     const base = this.#pin.generation;
-    const packs = await this.packsToStore(push, base.headChosen || push.isPush === false ? base.head : undefined, signal);
-    const staysComplete = push.pack?.linksExist === true && this.#isComplete();
-    if (push.commands.length + packs.length > 0) this.#verifyBase = undefined;
-    const published = await storage.publish(
-      {
-        path: base.path,
-        base,
-        updates: push.commands,
-        atomic: push.atomic,
-        packs,
-        prerequisite,
-        keepsHead: push.isPush === false,
-        keepsTargets: push.isInspected === true,
-        actor: caller.user,
-        disconnected: (newer, updates, newerSignal) => this.#disconnected(newer, updates, newerSignal),
-        restrictions: isRestricted(push) ? pushRestrictions : undefined,
-        isFastForward: async (update, limited) => await git.isFastForward(this.#pin, await this.quarantineDir(), update, limited),
-      },
-      signal,
-    );
+    const packs = await this.packsToStore(request, base.headChosen || !originRules[origin].setsHead ? base.head : undefined, signal);
+    const staysComplete = this.#staysComplete(request.pack);
+    if (commands.length + packs.length > 0) this.#verifyBase = undefined;
+    const writes = { requests: [request], actors: [this.caller.user], updates: commands, packs, quarantineDir: () => this.quarantineDir() };
+    const published = await storage.publish(publishRequest(this.#pin, writes, this.#deps), signal);
     const { generation, results } = published;
     if (staysComplete) linkedPacks.addPushed(base, published);
-    if (push.commands.length === 0 || results.some(({ status }) => status === "ok")) {
+    if (commands.length === 0 || results.some(({ status }) => status === "ok")) {
       this.#cached = cache.adopt(generation, packs);
       this.#deps.onCommitted(generation, this.#cached);
     }
@@ -185,13 +133,13 @@ export class ClusteredWrite implements RepositoryWrite {
   }
 
   /** The packs that store the objects of a push. `head` is undefined if the push sets HEAD. */
-  protected packsToStore(push: CheckedPush, head: ByteString | undefined, signal: AbortSignal): Promise<readonly LocalPack[]> {
+  protected packsToStore(push: WriteRequest, head: ByteString | undefined, signal: AbortSignal): Promise<readonly LocalPack[]> {
     return packsToStore(this.#pin, push, head, { ...this.#deps, scratch: this.#scratch }, signal);
   }
 
   /** Errors: those of `verifyBase`, if nothing was committed. They replace the caller's result, which may come from a stale base. */
   async [Symbol.asyncDispose](): Promise<void> {
-    if (!this.#cached) return await this.#verifyIfUncommitted().finally(() => this.#release());
+    if (!this.#cached) return await this.verifyBase().finally(() => this.#release());
     // The caller does not wait for the cache.
     this.#deps.releasing.spawn(this.#cached.then(() => this.#release()));
   }
@@ -203,14 +151,14 @@ export class ClusteredWrite implements RepositoryWrite {
   }
 
   /** The object directory may have received packs of newer generations while git checked the push. */
-  #isComplete(): boolean {
+  isComplete(): boolean {
     const { linkedPacks, storage } = this.#deps;
     const { generation } = this.#pin;
     const { generation: newest } = storage.lastKnown(generation.path) ?? this.#pin;
     return [generation, newest].every((one) => linkedPacks.hasAll(one, one.packs));
   }
 
-  async #disconnected(base: Generation, updates: readonly RefUpdate[], signal: AbortSignal): Promise<readonly ByteString[]> {
-    return await disconnectedRefs(base, { quarantineDir: await this.quarantineDir(), updates }, this.#deps, signal);
+  #staysComplete(pack: LocalPack | undefined): boolean {
+    return pack?.linksExist === true && this.isComplete();
   }
 }

@@ -2,10 +2,11 @@ import { link, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { type ByteString, CodedError, errnoOf, makeDir } from "../../base/index.ts";
 import type { RepositoryPin } from "../../cache/index.ts";
-import type { CheckedPush, Git } from "../../git/index.ts";
+import type { Git } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { initialHead, type LocalPack } from "../../refs/index.ts";
 import { initialRefs } from "../initial-refs.ts";
+import type { WriteRequest } from "../write/write-request.ts";
 import type { ScratchDirs } from "./scratch-dirs.ts";
 
 /** A smaller pack costs less to upload twice than its pusher would wait. */
@@ -26,7 +27,7 @@ interface FirstPushDeps {
  */
 export async function packsToStore(
   pin: RepositoryPin,
-  { pack, commands }: CheckedPush,
+  { pack, commands }: WriteRequest,
   chosenHead: ByteString | undefined,
   { git, logger, scratch }: FirstPushDeps,
   signal: AbortSignal,

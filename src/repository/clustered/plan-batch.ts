@@ -1,6 +1,6 @@
 import { runSteps } from "../../base/index.ts";
-import type { CheckedPush } from "../../git/index.ts";
 import { mergeUpdates, RefOverlay, type RefResult, type RefSnapshot, zeroOid } from "../../refs/index.ts";
+import type { WriteRequest } from "../write/write-request.ts";
 
 /** How to serve a set of concurrent pushes. */
 export interface BatchPlan<T> {
@@ -15,20 +15,20 @@ export interface BatchPlan<T> {
 }
 
 /** Decides from the refs alone which pushes can be batched. Pure. */
-export function planBatch<T extends { readonly push: Pick<CheckedPush, "commands" | "atomic"> }>(
+export function planBatch<T extends { readonly request: Pick<WriteRequest, "commands" | "atomic"> }>(
   { refs, symbolicRefs, objectFormat }: Omit<RefSnapshot, "head">,
   members: readonly T[],
 ): BatchPlan<T> {
   const zero = zeroOid(objectFormat);
   const overlay = new RefOverlay(refs, zero, symbolicRefs);
-  const moved = ({ push }: T) => push.commands.map(({ ref }) => symbolicRefs.get(ref) ?? ref);
+  const moved = ({ request }: T) => request.commands.map(({ ref }) => symbolicRefs.get(ref) ?? ref);
   const taken = new Set<string>();
   const [together, later, alone]: [T[], T[], T[]] = [[], [], []];
   const refused = new Map<T, readonly RefResult[]>();
-  const merge = (onto: RefOverlay, { push }: T, atomic: boolean) =>
-    runSteps(mergeUpdates(onto, objectFormat, { updates: push.commands, atomic, disconnected: new Set() })).results;
+  const merge = (onto: RefOverlay, { request }: T, atomic: boolean) =>
+    runSteps(mergeUpdates(onto, objectFormat, { updates: request.commands, atomic, disconnected: new Set() })).results;
   for (const member of members) {
-    const results = merge(new RefOverlay(refs, zero, symbolicRefs), member, member.push.atomic);
+    const results = merge(new RefOverlay(refs, zero, symbolicRefs), member, member.request.atomic);
     const accepted = results.filter(({ status }) => status === "ok").length;
     if (accepted === 0) refused.set(member, results);
     else if (accepted < results.length) alone.push(member);

@@ -1,24 +1,21 @@
 import { abortable, BatchQueue, type Clock, CodedError, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
-import type { CheckedTogether, Git, SmallPush } from "../../git/index.ts";
-import type { Logger } from "../../observability/index.ts";
-import type { PushRestrictions, RefResult } from "../../refs/index.ts";
+import type { CheckedTogether, Git, WholePack } from "../../git/index.ts";
+import type { LocalPack, RefResult } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
-import { batchRequest } from "./batch-request.ts";
+import type { WriteRequest } from "../write/write-request.ts";
+import { BatchMember, type MemberSource, RunningBatches } from "./batch-member.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
-import { holdsOn, mergeApproved } from "./merge-approved.ts";
+import { mergeChecked } from "./merge-checked.ts";
 import { planBatch } from "./plan-batch.ts";
-import { type BatchedPush, isApproved, type PushSource, QueuedPush } from "./queued-push.ts";
-import { RunningBatches } from "./running-batches.ts";
+import { type PublishRequestDeps, publishRequest } from "./publish-request.ts";
 
-export interface PushBatcherDeps {
+export interface PushBatcherDeps extends PublishRequestDeps {
   readonly storage: Pick<RepositoryStorage, "publish" | "lastKnown">;
   readonly cache: Pick<RepositoryCache, "acquireGeneration" | "adopt" | "quarantine" | "reportDamage">;
-  readonly git: Pick<Git, "checkTogether" | "disconnected" | "isFastForward" | "packer">;
-  readonly pushRestrictions?: PushRestrictions | undefined;
+  readonly git: Pick<Git, "checkTogether" | "quarantine" | "packer">;
   readonly linkedPacks: LinkedPacks;
   readonly clock: Clock;
-  readonly logger: Logger;
   /** Called after a commit, before the clients get their results. `cached` resolves when the cache has adopted the packs. */
   readonly onCommitted: (generation: Generation, cached: Promise<unknown>) => void;
 }
@@ -31,25 +28,30 @@ export interface PushBatcherOptions {
 }
 
 const defaultOptions: PushBatcherOptions = { maxHeldBytes: 64 * 1024 ** 2, checkTimeoutMs: 15_000 };
-const maxBatchSize = 64;
+const maxBatchSize = 256;
 const maxWaiting = 1000;
 /** So many batches of a repository are uploaded and committed at once. More would make smaller packs, and more work for compaction. */
 const maxRunning = 3;
+/** Batches overlap only on a store whose commits take this long. On a faster one, that would only split the same pushes into more batches. */
+const overlapLatencyMs = 30;
+/** The estimate of the store's latency is the shortest commit, because load lengthens the others. It may grow by this factor with each. */
+const latencyGrowth = 1.05;
 /** How often a batch that git refuses is split and retried. The remaining pushes are served alone. */
 const maxSplits = 3;
 
 /**
  * Batches concurrent small pushes to one repository: one check of their objects, one pack in the store, one record. A check holds only for
  * the whole batch, because a push may need objects that came with another one. So a batch is written whole or not at all. Pushes that were
- * checked alone, for their hooks, form batches of their own. The next batch is checked while earlier ones wait for the store.
+ * checked alone, for their hooks, form batches of their own. On a slow store, the next batch is checked while earlier ones wait for it.
  */
 export class PushBatcher implements AsyncDisposable {
   readonly #options: PushBatcherOptions;
   readonly #deps: PushBatcherDeps;
-  readonly #queue = new BatchQueue<QueuedPush>({ maxBatchSize, maxWaiting }, (group, key) => this.#serve(group, key));
+  readonly #queue = new BatchQueue<BatchMember>({ maxBatchSize, maxWaiting }, (group, key) => this.#serve(group, key));
   readonly #running = new RunningBatches();
   readonly #closing = sharedAbortController();
   #heldBytes = 0;
+  #latencyMs = Number.POSITIVE_INFINITY;
 
   constructor(options: Partial<PushBatcherOptions>, deps: PushBatcherDeps) {
     this.#options = { ...defaultOptions, ...options };
@@ -57,9 +59,13 @@ export class PushBatcher implements AsyncDisposable {
   }
 
   /** Resolves with the results in the order of the push's commands. Undefined if nothing was written and the push is to be served alone. */
-  async join(push: BatchedPush, source: PushSource, signal: AbortSignal): Promise<readonly RefResult[] | undefined> {
-    const member = new QueuedPush(push, source, signal);
-    const bytes = isApproved(push) ? 0 : push.pack.entries.length;
+  async join(
+    request: WriteRequest<WholePack | LocalPack>,
+    source: MemberSource,
+    signal: AbortSignal,
+  ): Promise<readonly RefResult[] | undefined> {
+    const member = new BatchMember(request, source, signal);
+    const bytes = member.uncheckedPack?.entries.length ?? 0;
     const isFull = this.#heldBytes + bytes > this.#options.maxHeldBytes;
     if (isFull || !this.#enqueue(member)) return undefined;
     this.#heldBytes += bytes;
@@ -75,29 +81,28 @@ export class PushBatcher implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closing.abort(new CodedError("node_unavailable", "the node is shutting down"));
     await this.#queue.drained();
-    await this.#running.settled();
+    await this.#running.drained();
   }
 
-  #enqueue(member: QueuedPush): boolean {
+  #enqueue(member: BatchMember): boolean {
     return !this.#closing.signal.aborted && this.#queue.add(member.queueKey, member);
   }
 
   /** Starts to publish what it can. Returns the members that are to be served again. */
-  async #serve(group: readonly QueuedPush[], key: string): Promise<readonly QueuedPush[]> {
-    await this.#running.untilNoneMoves(key, refsOf(group));
+  async #serve(group: readonly BatchMember[], key: string): Promise<readonly BatchMember[]> {
+    await this.#running.untilNoneMoves(key, group);
     const waiting = group.filter(({ signal }) => !signal.aborted);
     if (waiting.length === 0) return [];
     for (const member of waiting) member.isPublishing = false;
     try {
       const generation = this.#newest(waiting);
       await using pin = await this.#deps.cache.acquireGeneration(generation, this.#closing.signal);
-      const isOutdated = ({ push }: QueuedPush) => isApproved(push) && !holdsOn(push, generation);
-      const current = waiting.filter((member) => !isOutdated(member));
+      const current = waiting.filter((member) => member.holdsOn(generation));
       const { together, later, refused, alone } = planBatch(pin, current);
-      for (const [member, results] of refused) member.settle(results);
-      serveAlone([...alone, ...waiting.filter(isOutdated)]);
+      for (const [member, results] of refused) member.resolve(results);
+      serveAlone([...alone, ...waiting.filter((member) => !member.holdsOn(generation))]);
       await this.#serveBatch(pin, together, maxSplits);
-      await this.#running.untilFewerThan(key, later.length > 0 ? 1 : maxRunning);
+      await this.#running.untilFewerThan(key, later.length === 0 && this.#latencyMs >= overlapLatencyMs ? maxRunning : 1);
       return later;
     } catch (error) {
       this.#deps.logger.warn("pushes cannot be served together", { error, relativePath: waiting[0]?.generation.path });
@@ -107,13 +112,13 @@ export class PushBatcher implements AsyncDisposable {
   }
 
   /** Includes what this node has written since the pushes arrived, so that no push is checked against stale refs. */
-  #newest(members: readonly QueuedPush[]): Generation {
+  #newest(members: readonly BatchMember[]): Generation {
     const newest = members.map(({ generation }) => generation).reduce((a, b) => (b.n > a.n ? b : a));
     const known = this.#deps.storage.lastKnown(newest.path)?.generation;
     return known && known.repoId === newest.repoId && known.n > newest.n ? known : newest;
   }
 
-  async #serveBatch(pin: RepositoryPin, members: readonly QueuedPush[], splitsLeft: number): Promise<void> {
+  async #serveBatch(pin: RepositoryPin, members: readonly BatchMember[], splitsLeft: number): Promise<void> {
     const [first] = members;
     if (!first) return;
     const quarantine = await this.#deps.cache.quarantine();
@@ -123,11 +128,7 @@ export class PushBatcher implements AsyncDisposable {
       throw error;
     });
     if (checked?.refused.size === 0) {
-      return this.#running.add(
-        first.queueKey,
-        refsOf(members),
-        this.#publish(pin.generation, quarantine.dir, members, checked).finally(remove),
-      );
+      return this.#running.add(first.queueKey, members, this.#publish(pin.generation, quarantine.dir, members, checked).finally(remove));
     }
     await remove();
     const { alone, groups } = splitsLeft > 0 ? splitBatch(members, checked?.refused) : { alone: members, groups: [] };
@@ -136,13 +137,12 @@ export class PushBatcher implements AsyncDisposable {
   }
 
   /** Undefined if git refuses the batch. */
-  async #check(pin: RepositoryPin, dir: string, members: readonly QueuedPush[]): Promise<CheckedTogether | undefined> {
+  async #check(pin: RepositoryPin, dir: string, members: readonly BatchMember[]): Promise<CheckedTogether | undefined> {
     using deadline = startDeadline(this.#deps.clock, this.#options.checkTimeoutMs, this.#closing.signal);
-    const all = members.map(({ push }) => push);
-    const pushes = all.filter((push): push is SmallPush => !isApproved(push));
     try {
       const { git, linkedPacks } = this.#deps;
-      if (pushes.length === 0) return await mergeApproved(pin, dir, all.filter(isApproved), git.packer, deadline.signal);
+      if (members[0]?.checkedPack) return await mergeChecked(pin, dir, members, git.packer, deadline.signal);
+      const pushes = members.map(({ request, uncheckedPack }) => ({ commands: request.commands, pack: uncheckedPack }));
       const complete = linkedPacks.hasAll(pin.generation, pin.generation.packs);
       const checked = await git.checkTogether(pin, { quarantineDir: dir, pushes, complete }, deadline.signal);
       // Git may have found an object in a pack of a newer generation, which the object directory has got meanwhile.
@@ -154,21 +154,29 @@ export class PushBatcher implements AsyncDisposable {
     }
   }
 
-  /** Settles or requeues every member. Never rejects. */
-  async #publish(base: Generation, quarantineDir: string, members: readonly QueuedPush[], checked: CheckedTogether): Promise<void> {
-    const { cache, linkedPacks, storage, onCommitted } = this.#deps;
+  /** Resolves or requeues every member. Never rejects. */
+  async #publish(base: Generation, quarantineDir: string, members: readonly BatchMember[], checked: CheckedTogether): Promise<void> {
+    const { cache, clock, linkedPacks, storage, onCommitted } = this.#deps;
     const isBatch = members.length > 1;
-    let isPrerequisiteFailed = false;
-    const prerequisite = Promise.all(members.map((member) => member.prerequisite));
-    prerequisite.catch(() => {
-      isPrerequisiteFailed = true;
-    });
+    let isOutboxFailed = false;
     for (const member of members) member.isPublishing = true;
     try {
       await using pin = await cache.acquireGeneration(base, this.#closing.signal);
-      const request = batchRequest(pin, quarantineDir, members, checked, this.#deps);
-      const published = await storage.publish({ ...request, prerequisite }, this.#closing.signal);
+      const writes = {
+        requests: members.map(({ request }) => request),
+        actors: members.map(({ source }) => source.actor),
+        updates: checked.commands,
+        packs: checked.pack ? [checked.pack] : [],
+        quarantineDir: async () => quarantineDir,
+      };
+      const request = publishRequest(pin, writes, this.#deps);
+      request.prerequisite?.catch(() => {
+        isOutboxFailed = true;
+      });
+      const startedMs = clock.monotonic();
+      const published = await storage.publish(request, this.#closing.signal);
       const { generation, results } = published;
+      this.#latencyMs = Math.min(clock.monotonic() - startedMs, Math.max(1, this.#latencyMs) * latencyGrowth);
       if (isBatch && results.some(({ status }) => status === "rejected")) {
         const isForbidden = results.some((result) => result.status === "rejected" && result.problem === "forbidden");
         // If some ref has moved, the others need a check without that push. Otherwise the same batch would get the same result again.
@@ -179,21 +187,21 @@ export class PushBatcher implements AsyncDisposable {
       const cached = results.some(({ status }) => status === "ok") ? cache.adopt(generation, request.packs) : undefined;
       if (cached) onCommitted(generation, cached);
       const left = [...results];
-      for (const { push, settle } of members) settle(left.splice(0, push.commands.length));
+      for (const member of members) member.resolve(left.splice(0, member.request.commands.length));
       await cached;
       // The next push needs these objects in place, and its client does not wait yet.
       if (cached) await this.#linkObjects(generation);
     } catch (error) {
       // Nothing was committed, and perhaps only one push is at fault.
-      if (isBatch && (CodedError.is(error, "conflict") || isPrerequisiteFailed)) serveAlone(members);
-      else for (const { fail } of members) fail(error);
+      if (isBatch && (CodedError.is(error, "conflict") || isOutboxFailed)) serveAlone(members);
+      else for (const { reject } of members) reject(error);
     }
   }
 
-  #requeue(members: readonly QueuedPush[], generation: Generation): void {
+  #requeue(members: readonly BatchMember[], generation: Generation): void {
     for (const member of members) {
       member.generation = generation;
-      if (!this.#enqueue(member)) member.settle(undefined);
+      if (!this.#enqueue(member)) member.resolve(undefined);
     }
   }
 
@@ -207,21 +215,17 @@ export class PushBatcher implements AsyncDisposable {
 
 /** The batches to try after one was refused. Git does not always report whose objects it refuses: then the batch is halved. */
 function splitBatch(
-  members: readonly QueuedPush[],
-  refused: ReadonlySet<BatchedPush> | undefined,
-): { readonly alone: readonly QueuedPush[]; readonly groups: readonly (readonly QueuedPush[])[] } {
+  members: readonly BatchMember[],
+  refused: ReadonlySet<number> | undefined,
+): { readonly alone: readonly BatchMember[]; readonly groups: readonly (readonly BatchMember[])[] } {
   if (refused) {
-    return { alone: members.filter(({ push }) => refused.has(push)), groups: [members.filter(({ push }) => !refused.has(push))] };
+    return { alone: members.filter((_, at) => refused.has(at)), groups: [members.filter((_, at) => !refused.has(at))] };
   }
   if (members.length === 1) return { alone: members, groups: [] };
   const middle = members.length >> 1;
   return { alone: [], groups: [members.slice(0, middle), members.slice(middle)] };
 }
 
-function refsOf(members: readonly QueuedPush[]): ReadonlySet<string> {
-  return new Set(members.flatMap(({ push }) => push.commands.map(({ ref }) => ref)));
-}
-
-function serveAlone(members: readonly QueuedPush[]): void {
-  for (const { settle } of members) settle(undefined);
+function serveAlone(members: readonly BatchMember[]): void {
+  for (const { resolve } of members) resolve(undefined);
 }

@@ -1,6 +1,6 @@
 import { CodedError } from "../../base/index.ts";
 import type { Git } from "../../git/index.ts";
-import { defaultHead } from "../../refs/index.ts";
+import { defaultHead, initialHead } from "../../refs/index.ts";
 import { creationsOf, forkedRefs } from "../forked-refs.ts";
 import type { ForkOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
 import type { StandaloneDraftOptions } from "./standalone-draft.ts";
@@ -16,10 +16,15 @@ export async function forkStandalone(
   const { entries, symbolicRefs, oids } = await forkedRefs(source, branch);
   // A detached HEAD names no branch that the fork could have.
   const head = branch ?? (source.head === "HEAD" ? undefined : source.head);
-  await using write = await draft({ objectFormat, head: head ?? defaultHead, headChosen: head !== undefined, symbolicRefs });
+  await using write = await draft({
+    objectFormat,
+    head: head ?? initialHead(source.refs) ?? defaultHead,
+    headChosen: head !== undefined,
+    symbolicRefs,
+  });
   const dir = await write.quarantineDir();
   const pack = await source.read((view) => git.packHistory(view, oids, dir, signal), signal);
-  const results = await write.commit({ commands: creationsOf(entries, objectFormat), atomic: true, pack }, signal);
+  const results = await write.commit({ origin: "import", commands: creationsOf(entries, objectFormat), atomic: true, pack }, signal);
   const refused = results.find(({ status }) => status !== "ok");
   if (refused) throw new CodedError("internal", "a ref of a fork could not be written", { ref: refused.ref });
 }

@@ -1,4 +1,4 @@
-import type { CheckedPush, Git } from "../../git/index.ts";
+import type { Git } from "../../git/index.ts";
 import {
   forbiddenUpdates,
   hiddenRefMatcher,
@@ -8,7 +8,7 @@ import {
   type RefUpdate,
   type Rejection,
 } from "../../refs/index.ts";
-import { isRestricted } from "../is-restricted.ts";
+import { originRules, type WriteRequest } from "../write/write-request.ts";
 import type { RepositoryConfig } from "./config-reader.ts";
 import type { DiskView } from "./disk-repository.ts";
 import { hideRefsValues } from "./hidden-refs.ts";
@@ -24,7 +24,7 @@ export interface PushPolicyDeps {
 export async function policyRejections(
   { git, pushRestrictions }: PushPolicyDeps,
   view: DiskView,
-  push: CheckedPush,
+  push: WriteRequest,
   quarantineDir: string,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<RefUpdate, Rejection>> {
@@ -36,10 +36,12 @@ export async function policyRejections(
   const rules = {
     protectedBranches: protectedBranchesOf(config),
     symbolicRefs,
-    restrictions: isRestricted(push) ? restrictions : undefined,
+    restrictions: originRules[push.origin].restrictions ? restrictions : undefined,
   };
-  const forbidden = await forbiddenUpdates(push.commands, rules, (update) => git.isFastForward(view, quarantineDir, update, signal));
-  const receivePackRejection = push.isPush === false ? undefined : receivePackRules(view);
+  const forbidden = await forbiddenUpdates(push.commands, rules, async (update) =>
+    (await git.quarantine(view, { dir: quarantineDir }, signal)).isFastForward(update, signal),
+  );
+  const receivePackRejection = originRules[push.origin].receivePackRules ? receivePackRules(view) : undefined;
   const rejections = new Map<RefUpdate, Rejection>();
   for (const update of push.commands) {
     const rejection = receivePackRejection?.(update) ?? forbidden.get(update.ref);

@@ -1,5 +1,4 @@
 import { type ByteString, forEachInSlices, neverAborted, runInSlices } from "../../base/index.ts";
-import type { CheckedPush } from "../../git/index.ts";
 import {
   atomicFailure,
   defaultHead,
@@ -14,6 +13,7 @@ import {
   type Rejection,
   zeroOid,
 } from "../../refs/index.ts";
+import { originRules, type WriteRequest } from "../write/write-request.ts";
 import type { DiskRepository } from "./disk-repository.ts";
 import { gitRejection } from "./git-rejection.ts";
 import { isHeadChosen, writeHead } from "./head-file.ts";
@@ -32,14 +32,14 @@ const unchosenHeads: readonly ByteString[] = [defaultHead, "refs/heads/master"];
 /** Moves the refs of one push and finds the result of each update. An atomic push moves all refs or none. */
 export class PushSettlement {
   readonly #target: PushSettlementTarget;
-  readonly #push: CheckedPush;
+  readonly #push: WriteRequest;
   readonly #move: RefMove;
   readonly #deps: RefMoveDeps;
   readonly #results = new Map<RefUpdate, RefResult>();
   /** Whether this push decides on HEAD. */
   #choosesHead = false;
 
-  constructor(target: PushSettlementTarget, push: CheckedPush, move: RefMove, deps: RefMoveDeps) {
+  constructor(target: PushSettlementTarget, push: WriteRequest, move: RefMove, deps: RefMoveDeps) {
     this.#target = target;
     this.#push = push;
     this.#move = move;
@@ -100,7 +100,7 @@ export class PushSettlement {
 
   /** Sets HEAD for the first branches of a repository, unless it was set explicitly. */
   async #chooseHead(view: RefSnapshot, live: readonly RefUpdate[]): Promise<void> {
-    if (this.#push.isPush === false) return;
+    if (!originRules[this.#push.origin].setsHead) return;
     for (const _branch of view.refs.withPrefix(branches)) return;
     const made = viewOf(live);
     const head = initialHead(made);

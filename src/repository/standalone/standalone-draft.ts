@@ -1,11 +1,11 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type ByteString, type Caller, type RepositoryName, randomHex, toByteString } from "../../base/index.ts";
-import type { CheckedPush } from "../../git/index.ts";
 import { initialHead, noSymbolicRefs, type PackedRefTable, type RefResult, type SymbolicRefs } from "../../refs/index.ts";
 import { writeHookDirectory } from "../custom-hooks/hook-directory.ts";
 import { initialRefs } from "../initial-refs.ts";
 import type { DraftOptions } from "../repositories.ts";
+import { originRules, type WriteRequest } from "../write/write-request.ts";
 import { writeFailure } from "./disk-error.ts";
 import { DiskRepository, type DiskRepositoryDeps } from "./disk-repository.ts";
 import { toPath } from "./file-stamp.ts";
@@ -64,10 +64,11 @@ export class StandaloneDraft extends StandaloneWrite {
     }
   }
 
-  override async commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
+  override async commit(push: WriteRequest, signal: AbortSignal): Promise<readonly RefResult[]> {
     const { storage, relativePath, repository, options } = this.#target;
     const { results, refs } = await initialRefs(push.commands, options.objectFormat);
     if (!refs) return results;
+    await push.outbox?.written;
     try {
       await this.#fill(push, refs);
       signal.throwIfAborted();
@@ -82,7 +83,7 @@ export class StandaloneDraft extends StandaloneWrite {
     await this.#target.directory[Symbol.asyncDispose]();
   }
 
-  async #fill({ pack, isPush = true }: CheckedPush, refs: PackedRefTable): Promise<void> {
+  async #fill({ pack, origin }: WriteRequest, refs: PackedRefTable): Promise<void> {
     const { gitDir } = this.#target.repository;
     const { headChosen, symbolicRefs = noSymbolicRefs } = this.#target.options;
     const objectDir = join(gitDir, "objects");
@@ -90,7 +91,7 @@ export class StandaloneDraft extends StandaloneWrite {
       await migratePack(objectDir, pack, "");
       await releasePack(keepFileOf(objectDir, pack), "");
     }
-    const head = isPush && !headChosen ? initialHead(refs) : undefined;
+    const head = originRules[origin].setsHead && !headChosen ? initialHead(refs) : undefined;
     if (head !== undefined) await writeSynced(gitDir, "HEAD", `ref: ${head}\n`);
     for (const [name, target] of symbolicRefs) await writeSynced(gitDir, name, `ref: ${target}\n`);
     if (refs.size > 0) await writeSynced(gitDir, "packed-refs", refs.toPackedRefs());

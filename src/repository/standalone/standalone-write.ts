@@ -1,9 +1,10 @@
 import { mkdir, rm } from "node:fs/promises";
 import type { Caller } from "../../base/index.ts";
-import type { CheckedPush, PublishPush, ReceivePackOptions, ServerPush } from "../../git/index.ts";
-import type { PushHooks, WriteAfterOutbox } from "../../hooks/index.ts";
+import type { PushHooks } from "../../hooks/index.ts";
 import { atomicFailure, checkSameTargets, followSymbolicRefs, isZeroOid, type RefResult, type RefUpdate } from "../../refs/index.ts";
-import type { PushOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
+import type { RepositoryVersion, RepositoryWrite } from "../repositories.ts";
+import { PipelineWrite } from "../write/pipeline-write.ts";
+import { type Origin, originRules, type WriteRequest } from "../write/write-request.ts";
 import { writeFailure } from "./disk-error.ts";
 import type { DiskRepository, DiskView } from "./disk-repository.ts";
 import { writeHead } from "./head-file.ts";
@@ -28,11 +29,13 @@ export interface StandaloneWriteTarget extends Pick<RefMoveTarget, "relativePath
 }
 
 /** A write to a repository on the disk. Its quarantine is in the repository's object directory, under a name that `git gc` cleans up. */
-export class StandaloneWrite implements RepositoryWrite {
+export class StandaloneWrite extends PipelineWrite implements RepositoryWrite {
   readonly #target: StandaloneWriteTarget;
   readonly #deps: StandaloneWriteDeps;
 
   protected constructor(target: StandaloneWriteTarget, deps: StandaloneWriteDeps) {
+    const { view, storageName, relativePath, caller } = target;
+    super(view, { repository: { storageName, relativePath }, caller, base: 0 }, deps);
     this.#target = target;
     this.#deps = deps;
   }
@@ -50,48 +53,18 @@ export class StandaloneWrite implements RepositoryWrite {
     return this.#target.quarantineDir;
   }
 
-  async *receivePack(
-    body: AsyncIterable<Uint8Array>,
-    signal: AbortSignal,
-    options: PushOptions = {},
-  ): AsyncGenerator<Uint8Array, void, undefined> {
-    yield* this.#deps.git.receivePack(this.#target.view, body, await this.#steps(options, signal));
-  }
-
-  async push(push: ServerPush, signal: AbortSignal, options: PushOptions = {}): Promise<readonly RefResult[]> {
-    return await this.#deps.git.push(this.#target.view, push, await this.#steps(options, signal));
-  }
-
-  /** What a push does besides the checks of its objects. */
-  async #steps({ runsHooks = true, ...options }: PushOptions, signal: AbortSignal): Promise<ReceivePackOptions> {
-    const commit: PublishPush = (push, publishSignal) => this.commit(push, publishSignal);
-    const commitAfterOutbox: WriteAfterOutbox<CheckedPush, readonly RefResult[]> = async (push, publishSignal, enqueued) => {
-      await enqueued;
-      return await commit(push, publishSignal);
-    };
-    const { storageName, relativePath, caller, view } = this.#target;
-    const from = { repository: { storageName, relativePath }, caller, base: 0, symbolicRefs: view.symbolicRefs };
-    const inspection = runsHooks ? await this.#deps.pushHooks.begin(from) : undefined;
-    return {
-      quarantineDir: () => this.quarantineDir(),
-      maxPackBytes: caller.maxPackBytes,
-      ...options,
-      signal,
-      inspection,
-      publish: inspection?.through(commitAfterOutbox) ?? commit,
-    };
-  }
-
-  async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void> {
+  async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal, origin: Origin = "internal"): Promise<void> {
     const { view, relativePath, journalDir, quarantineDir } = this.#target;
-    const pack = await this.#deps.git.takePack(view, quarantineDir, objects, signal, options);
+    const quarantine = await this.#deps.git.quarantine(view, { dir: quarantineDir, checks: originRules[origin].checks }, signal);
+    const pack = await quarantine.take(objects, signal);
     if (pack.objectCount === 0) return;
     const target = { relativePath, journalDir, refStorage: view.config.refStorage, snapshot: await view.snapshot(signal) };
     await using _move = await RefMove.begin(target, { updates: [], atomic: true, pack }, this.#deps);
   }
 
-  async commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
+  async commit(push: WriteRequest, signal: AbortSignal): Promise<readonly RefResult[]> {
     const { repository, relativePath } = this.#target;
+    await push.outbox?.written;
     try {
       return await this.#deps.moving.run(repository.gitDir, () => this.#commit(push, signal), signal);
     } catch (error) {
@@ -106,14 +79,14 @@ export class StandaloneWrite implements RepositoryWrite {
     );
   }
 
-  async #commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
+  async #commit(push: WriteRequest, signal: AbortSignal): Promise<readonly RefResult[]> {
     const view = await this.#target.repository.read(signal);
-    if (push.isInspected) checkSameTargets(push.commands, this.#target.view.symbolicRefs, view.symbolicRefs);
+    if (push.outbox) checkSameTargets(push.commands, this.#target.view.symbolicRefs, view.symbolicRefs);
     const { updates, report } = followSymbolicRefs(push.commands, view.symbolicRefs);
     return report(await this.#change(view, { ...push, commands: updates }, signal));
   }
 
-  async #change(view: DiskView, push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
+  async #change(view: DiskView, push: WriteRequest, signal: AbortSignal): Promise<readonly RefResult[]> {
     const forbidden = await policyRejections(this.#deps, view, push, this.#target.quarantineDir, signal);
     if (forbidden.size === 0) return await this.#moveRefs(view, push, signal);
     const refused = (update: RefUpdate): RefResult => ({
@@ -128,7 +101,7 @@ export class StandaloneWrite implements RepositoryWrite {
     return push.commands.map((update) => resultOf.get(update) ?? refused(update));
   }
 
-  async #moveRefs(view: DiskView, push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
+  async #moveRefs(view: DiskView, push: WriteRequest, signal: AbortSignal): Promise<readonly RefResult[]> {
     const { repository, relativePath, journalDir } = this.#target;
     const first = await merge(view, push.commands, push.atomic);
     if (first.live.length === 0) return first.results;

@@ -3,9 +3,10 @@ import { mkdtemp, readdir, readFile, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { CodedError, neverAborted } from "../../../src/base/index.ts";
-import type { Git, PublishPush } from "../../../src/git/index.ts";
+import { CodedError } from "../../../src/base/index.ts";
+import type { Git } from "../../../src/git/index.ts";
 import { encodePkt, flushPkt } from "../../../src/git/protocol/pkt-line.ts";
+import { type Commit, disconnected, FixtureWrite } from "../../support/git/fixture-write.ts";
 import type { GitFixture } from "../../support/git/git-fixture.ts";
 import { type PushBench, packOf, pushBench, rawPush, writeObject } from "../../support/git/git-fixture-push.ts";
 import { startGit } from "../../support/git/git-fixture-start.ts";
@@ -117,7 +118,7 @@ test("a shallow client gets the reason that fits its history", async () => {
   expect(await reasonOf(b.tip, "1".repeat(40))).toBe("ng refs/heads/bad shallow update not allowed");
 });
 
-test.each<[string, PublishPush]>([
+test.each<[string, Commit]>([
   ["has no result for the ref", async () => []],
   ["has the result of another ref", async () => [{ ref: "refs/heads/y", status: "ok" }]],
   ["fails without a known outcome", () => Promise.reject(new CodedError("outcome_unknown", "the store went away"))],
@@ -132,7 +133,7 @@ test("a push whose caller gives up while it is published ends with the caller's 
   await using b = await pushBench(git);
   const quarantineDir = await mkdtemp(join(tmpdir(), "gitaly-test-quarantine-"));
   const caller = new AbortController();
-  const publish: PublishPush = async (_push, signal) => {
+  const publish: Commit = async (_push, signal) => {
     caller.abort(new Error("enough"));
     signal.throwIfAborted();
     return [];
@@ -144,11 +145,7 @@ test("a push whose caller gives up while it is published ends with the caller's 
     yield pack;
   })();
   const reading = (async () => {
-    for await (const _ of git.receivePack(b.fixture.view(), body, {
-      quarantineDir: async () => quarantineDir,
-      publish,
-      signal: caller.signal,
-    }));
+    for await (const _ of new FixtureWrite(git, b.fixture, quarantineDir, publish).receivePack(body, caller.signal));
   })();
   await expect(reading).rejects.toThrow("enough");
   await rm(quarantineDir, { recursive: true });
@@ -159,8 +156,8 @@ test("refs that are deleted need no objects", async () => {
   const quarantineDir = await mkdtemp(join(tmpdir(), "gitaly-test-quarantine-"));
   const deleted = { ref: "refs/heads/main", oldOid: b.tip, newOid: zero };
   const created = { ref: "refs/heads/x", oldOid: zero, newOid: "1".repeat(40) };
-  expect(await git.disconnected(b.fixture.view(), quarantineDir, [deleted], neverAborted)).toEqual([]);
-  expect(await git.disconnected(b.fixture.view(), quarantineDir, [deleted, created], neverAborted)).toEqual(["refs/heads/x"]);
+  expect(await disconnected(git, b.fixture, quarantineDir, [deleted])).toEqual([]);
+  expect(await disconnected(git, b.fixture, quarantineDir, [deleted, created])).toEqual(["refs/heads/x"]);
   await rm(quarantineDir, { recursive: true });
 });
 

@@ -4,9 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
-import type { CheckedPush, Git, PublishPush, PushReport } from "../../../src/git/index.ts";
+import type { Git, PushReport } from "../../../src/git/index.ts";
 import { encodePkt, flushPkt, PktReader } from "../../../src/git/protocol/pkt-line.ts";
 import type { RefResult } from "../../../src/refs/index.ts";
+import type { WriteRequest } from "../../../src/repository/write/write-request.ts";
+import { type Commit, disconnected, FixtureWrite } from "../../support/git/fixture-write.ts";
 import { GitFixture } from "../../support/git/git-fixture.ts";
 import { packOf, pushBench, rawPush, writeObject } from "../../support/git/git-fixture-push.ts";
 import { startGit } from "../../support/git/git-fixture-start.ts";
@@ -171,7 +173,7 @@ test("the report says for each ref that its outcome is unknown, or why publishin
   const codes: unknown[] = [];
   const onReport = ({ error }: PushReport) => codes.push(CodedError.is(error) ? error.code : error);
   const push = { commands: [`${zero} ${b.tip} refs/heads/x`], pack: await packOf(b.work, b.tip), onReport };
-  const unknown = async (checked: CheckedPush): Promise<RefResult[]> =>
+  const unknown = async (checked: WriteRequest): Promise<RefResult[]> =>
     checked.commands.map(({ ref }) => ({ ref, status: "unknown", reason: "store went away" }));
   expect(await rawPush(git, b.fixture, push, unknown)).toEqual(["unpack ok", "ng refs/heads/x outcome unknown (fetch and compare)"]);
   const down = () => Promise.reject(new CodedError("store_unavailable", "object store does not answer"));
@@ -189,7 +191,7 @@ test("the client gets only keep-alive packets until publishing is done", async (
   const mayFinish = new Promise<void>((resolve) => {
     finish = resolve;
   });
-  const publish: PublishPush = async (checked) => {
+  const publish: Commit = async (checked) => {
     await mayFinish;
     return await b.fixture.publish(checked);
   };
@@ -200,7 +202,7 @@ test("the client gets only keep-alive packets until publishing is done", async (
   })();
   const reader = new PktReader(
     { maxBytes: 100_000 },
-    quick.git.receivePack(b.fixture.view(), body, { quarantineDir: async () => quarantineDir, publish, signal: neverAborted }),
+    new FixtureWrite(quick.git, b.fixture, quarantineDir, publish).receivePack(body, neverAborted),
   );
   for (let i = 0; i < 3; i++) expect(await reader.next()).toEqual({ type: "data", payload: Buffer.of(1) });
   finish();
@@ -217,7 +219,7 @@ test("a second check finds the refs whose objects the new base does not have", a
   await using other = await GitFixture.create();
   const quarantineDir = await mkdtemp(join(tmpdir(), "gitaly-test-quarantine-"));
   const commands = [{ ref: "refs/heads/x", oldOid: zero, newOid: b.tip }];
-  expect(await git.disconnected(b.fixture.view(), quarantineDir, commands, neverAborted)).toEqual([]);
-  expect(await git.disconnected(other.view(), quarantineDir, commands, neverAborted)).toEqual(["refs/heads/x"]);
+  expect(await disconnected(git, b.fixture, quarantineDir, commands)).toEqual([]);
+  expect(await disconnected(git, other, quarantineDir, commands)).toEqual(["refs/heads/x"]);
   await rm(quarantineDir, { recursive: true });
 });

@@ -81,6 +81,8 @@ test("deleting a branch needs no pack, and deleting a missing branch succeeds wi
   await b.work.git("push", "-q", "origin", ":topic");
   expect(b.fixture.refs.has("refs/heads/topic")).toBe(false);
   expect(b.fixture.pushes.at(-1)).toEqual({
+    origin: "client",
+    pushOptions: [],
     commands: [{ ref: "refs/heads/topic", oldOid: b.tip, newOid: zero }],
     atomic: false,
     pack: undefined,

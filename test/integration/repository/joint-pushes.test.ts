@@ -174,7 +174,7 @@ test("HEAD stays at a change that is no push, also if every branch vanishes mean
     const updates = [{ ref: "refs/heads/main", oldOid: main, newOid: zeroOid("sha1") }];
     await other.publish({ path: base.path, base, updates, atomic: false, packs: [], disconnected: async () => [] }, neverAborted);
   });
-  expect(await push(scene, { refs: { "refs/heads/b": tip }, isPush: false })).toEqual(["ok"]);
+  expect(await push(scene, { refs: { "refs/heads/b": tip }, origin: "operation" })).toEqual(["ok"]);
   expect((await scene.newest()).head).toBe("refs/heads/main");
   await expectSound(scene, base.n + 2);
 });
@@ -316,14 +316,53 @@ test("no record is sent before the prerequisites of a batch, and one that fails 
   await expectSound(scene, n);
 });
 
-test("a batch is checked and uploaded while the one before commits, unless they move the same ref", async () => {
+test("a push that hooks only listen to is served alone if its ref has become an alias", async () => {
+  await using scene = await JointScene.create();
+  const base = await scene.newest();
+  const tip = await commitOn(scene, "b.txt", "b\n");
+  const heard = (ref: string) => ({ refs: { [ref]: tip }, prerequisite: Promise.resolve() });
+  await scene.storage.setSymbolicRef(base.path, "refs/heads/alias", "refs/heads/target", neverAborted);
+  const results = await scene.push(base, heard("refs/heads/alias"), heard("refs/heads/b"));
+  expect(results).toMatchObject([{ value: undefined }, { value: [{ status: "ok" }] }]);
+  scene.beforeCheck = async () => void (await scene.storage.setSymbolicRef(base.path, "refs/heads/late", "refs/heads/c", neverAborted));
+  expect(await scene.push(await scene.newest(), heard("refs/heads/late"))).toMatchObject([{ reason: { code: "conflict" } }]);
+});
+
+test("on a fast store, the pushes that arrive during a commit wait for it, and share the next one", async () => {
   let commit: Promise<undefined> | undefined;
   await using scene = await JointScene.create({ intercept: (op) => (op === "create" ? commit : undefined) });
-  const [b, c, rival] = [
+  const [b, c, d] = [await commitOn(scene, "b.txt", "b\n"), await commitOn(scene, "c.txt", "c\n"), await commitOn(scene, "d.txt", "d\n")];
+  const base = await scene.newest();
+  const gate = deferred<undefined>();
+  commit = gate.promise;
+  const pushes = [scene.push(base, { refs: { "refs/heads/b": b } })];
+  await until("the first batch is uploaded", () => scene.stores(b));
+  for (const [ref, oid] of Object.entries({ "refs/heads/c": c, "refs/heads/d": d })) {
+    pushes.push(scene.push(base, { refs: { [ref]: oid } }));
+    await scene.read();
+  }
+  gate.resolve(undefined);
+  expect((await Promise.all(pushes)).flat()).toMatchObject(Array(3).fill({ value: [{ status: "ok" }] }));
+  await expectSound(scene, base.n + 2);
+});
+
+test("on a slow store, a batch is checked and uploaded while the one before commits, unless they move the same ref", async () => {
+  let commit: Promise<undefined> | undefined;
+  await using scene = await JointScene.create({ intercept: (op) => (op === "create" ? commit : undefined) });
+  const [e, b, c, rival] = [
+    await commitOn(scene, "e.txt", "e\n"),
     await commitOn(scene, "b.txt", "b\n"),
     await commitOn(scene, "c.txt", "c\n"),
     await commitOn(scene, "d.txt", "d\n"),
   ];
+  await scene.limit({});
+  const slow = deferred<undefined>();
+  commit = slow.promise;
+  const measured = scene.push(await scene.newest(), { refs: { "refs/heads/e": e } });
+  await until("the measured batch is uploaded", () => scene.stores(e));
+  scene.nowMs += 90;
+  slow.resolve(undefined);
+  await measured;
   const base = await scene.newest();
   const gate = deferred<undefined>();
   commit = gate.promise;

@@ -188,7 +188,9 @@ test("a large push on a commit that came without its files is refused", async ()
   const objects = Readable.from([await packOf(work, ...(await newIn(work, child)))]);
   const before = await walks();
   await using write = await node.deps.repositories().write(repository, neverAborted);
-  expect(await write.push({ updates, pack: objects }, neverAborted)).toMatchObject([{ status: "rejected", problem: "missing object" }]);
+  expect(await write.push({ origin: "api", commands: updates, atomic: true, pack: objects }, neverAborted)).toMatchObject([
+    { status: "rejected", problem: "missing object" },
+  ]);
   expect(await walks()).toBeGreaterThan(before);
 });
 

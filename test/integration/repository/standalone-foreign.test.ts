@@ -273,7 +273,7 @@ test("a ref that another program moves during a push does not fail the other ref
   };
   await using write = await racing.repositories.write(named("race.git"), neverAborted);
   const commands = ["a", "b"].map((ref) => ({ ref: `refs/heads/${ref}`, oldOid: before, newOid: after }));
-  expect(await write.commit({ commands, atomic: false, pack: undefined }, neverAborted)).toEqual([
+  expect(await write.commit({ origin: "client", commands, atomic: false, pack: undefined }, neverAborted)).toEqual([
     {
       ref: "refs/heads/a",
       status: "rejected",
@@ -292,7 +292,7 @@ test("a ref that git refuses does not fail the others of a large push, which tak
   await using write = await large.repositories.write(named("large.git"), neverAborted);
   const names = Array.from({ length: 256 }, (_, i) => (i === 100 ? "x".repeat(300) : `tag-${i}`));
   const commands = names.map((name) => ({ ref: `refs/tags/${name}`, oldOid: "0".repeat(40), newOid: tips[0] as string }));
-  const results = await write.commit({ commands, atomic: false, pack: undefined }, neverAborted);
+  const results = await write.commit({ origin: "client", commands, atomic: false, pack: undefined }, neverAborted);
   expect(results.flatMap(({ status }, i) => (status === "ok" ? [] : [[i, status]]))).toEqual([[100, "rejected"]]);
   expect(transactions).toBeLessThan(20);
 });
@@ -332,13 +332,20 @@ test("a push whose objects another program deletes is refused with a reason, and
   await using write = await node.repositories.write(named("pruned.git"), neverAborted);
   const quarantineDir = await write.quarantineDir();
   const lost = (suffix: string) => join(quarantineDir, `pack-1.${suffix}`);
-  const push = { commands: [update], atomic: false, pack: { packFile: lost("pack"), indexFile: lost("idx"), objectCount: 3 } };
+  const push = {
+    origin: "client" as const,
+    commands: [update],
+    atomic: false,
+    pack: { packFile: lost("pack"), indexFile: lost("idx"), objectCount: 3 },
+  };
   expect(await failureOf(write.commit(push, neverAborted))).toMatchObject({ code: "store_unavailable" });
   expect(await refsOf("pruned.git")).not.toContain(`refs/heads/new ${tip}`);
   expect(readdirSync(at("+gitaly", "ref-updates"))).toEqual([]);
   await rm(at("+gitaly"), { recursive: true });
   const deletion = { ref: "refs/heads/main", oldOid: onDisk("pruned.git", "rev-parse", "main"), newOid: "0".repeat(40) };
-  expect(await failureOf(write.commit({ commands: [deletion], atomic: false, pack: undefined }, neverAborted))).toMatchObject({
+  expect(
+    await failureOf(write.commit({ origin: "client", commands: [deletion], atomic: false, pack: undefined }, neverAborted)),
+  ).toMatchObject({
     code: "store_unavailable",
   });
   await mkdir(at("+gitaly", "ref-updates"), { recursive: true });

@@ -1,5 +1,4 @@
 import { type Clock, type Random, unknownCaller } from "../../../src/base/index.ts";
-import type { CheckedPush } from "../../../src/git/index.ts";
 import { type Hooks, RepositoryHooks } from "../../../src/hooks/hooks.ts";
 import { PushHooks } from "../../../src/hooks/index.ts";
 import type { ObjectStore } from "../../../src/objectstore/index.ts";
@@ -69,15 +68,15 @@ export async function publishThroughHooks(
   { hooks, storage }: { readonly hooks: PushHooks; readonly storage: Pick<ProbedRepositoryStorage, "publish"> },
   signal: AbortSignal,
 ): Promise<PublishResult> {
-  const { path: relativePath, base, actor = "", updates, atomic } = request;
+  const { path: relativePath, base, actor = "", updates } = request;
   const from = { repository: { storageName: "default", relativePath }, caller: { ...unknownCaller, user: actor } };
-  const inspection = await hooks.begin({ ...from, base: base.n, symbolicRefs: base.symbolicRefs });
+  const inspection = await hooks.begin({ ...from, base: base.n, symbolicRefs: base.symbolicRefs }, () => {});
+  const outbox = await inspection?.enqueue({ commands: updates }, signal);
   let published: PublishResult | undefined;
-  const commit = async (_push: CheckedPush, _signal: AbortSignal, prerequisite: Promise<unknown> | undefined) => {
-    published = await storage.publish({ ...request, prerequisite }, signal);
-    return published.results;
-  };
-  await inspection?.through(commit)({ commands: updates, atomic, pack: undefined }, signal);
-  if (!published) throw new Error("the push did not pass through the hooks");
-  return published;
+  try {
+    published = await storage.publish({ ...request, prerequisite: outbox?.written }, signal);
+    return published;
+  } finally {
+    await outbox?.postReceive(published?.results);
+  }
 }

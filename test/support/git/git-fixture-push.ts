@@ -3,8 +3,9 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { Git, PublishPush, ReceivePackOptions } from "../../../src/git/index.ts";
+import type { Git, PushReport } from "../../../src/git/index.ts";
 import { encodePkt, flushPkt, PktReader } from "../../../src/git/protocol/pkt-line.ts";
+import { type Commit, FixtureWrite } from "./fixture-write.ts";
 import { GitFixture } from "./git-fixture.ts";
 import { GitHttpFront } from "./git-http-front.ts";
 import { TempRepo } from "./temp-repo.ts";
@@ -44,16 +45,11 @@ export interface RawPush {
   readonly shallow?: readonly string[];
   readonly pack?: Uint8Array;
   readonly repair?: () => Promise<boolean>;
-  readonly onReport?: ReceivePackOptions["onReport"];
+  readonly onReport?: (report: PushReport) => void;
 }
 
 /** Sends a push that a git client might refuse to send. Returns the lines of the report. */
-export async function rawPush(
-  git: Git,
-  fixture: GitFixture,
-  push: RawPush,
-  publish: PublishPush = (checked) => fixture.publish(checked),
-): Promise<string[]> {
+export async function rawPush(git: Git, fixture: GitFixture, push: RawPush, publish?: Commit): Promise<string[]> {
   const quarantineDir = await mkdtemp(join(tmpdir(), "gitaly-test-quarantine-"));
   let isRead = false;
   try {
@@ -65,14 +61,9 @@ export async function rawPush(
       if (push.pack) yield push.pack;
       isRead = true;
     })();
-    const repair = push.repair ?? (() => Promise.resolve(false));
-    const answer = git.receivePack(fixture.view(), body, {
-      quarantineDir: async () => quarantineDir,
-      publish,
-      repair,
-      onReport: push.onReport,
-      signal: neverAborted,
-    });
+    const write = new FixtureWrite(git, fixture, quarantineDir, publish);
+    if (push.repair) write.repair = push.repair;
+    const answer = write.receivePack(body, neverAborted, push.onReport && { onReport: push.onReport });
     const reader = new PktReader({ maxBytes: 1 << 20 }, answer);
     const lines: string[] = [];
     for (let pkt = await reader.next(); pkt?.type === "data"; pkt = await reader.next()) lines.push(pkt.payload.toString("latin1").trim());

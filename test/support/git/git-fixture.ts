@@ -1,8 +1,9 @@
 import { link, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import type { CheckedPush, RepositoryView } from "../../../src/git/index.ts";
+import type { RepositoryView } from "../../../src/git/index.ts";
 import type { RefEntry, RefResult, RefView } from "../../../src/refs/index.ts";
+import type { WriteRequest } from "../../../src/repository/write/write-request.ts";
 import type { TempRepo } from "./temp-repo.ts";
 
 /** A sorted list as a RefView. */
@@ -25,7 +26,7 @@ export class GitFixture implements AsyncDisposable {
   readonly dir: string;
   readonly objectFormat: "sha1" | "sha256";
   head: string;
-  readonly pushes: CheckedPush[] = [];
+  readonly pushes: WriteRequest[] = [];
   #refs = new Map<string, RefEntry>();
   #generation = 0;
   #view: RepositoryView | undefined;
@@ -88,7 +89,7 @@ export class GitFixture implements AsyncDisposable {
   }
 
   /** Applies a push as the object store does: old values must match, no ref may have the name of another one's directory, and an atomic push moves all refs or none. */
-  async publish(push: CheckedPush): Promise<readonly RefResult[]> {
+  async publish(push: WriteRequest): Promise<readonly RefResult[]> {
     const work = this.#publishing.then(() => this.#apply(push));
     this.#publishing = work;
     return await work;
@@ -98,7 +99,7 @@ export class GitFixture implements AsyncDisposable {
     await rm(this.dir, { recursive: true, force: true });
   }
 
-  async #apply(push: CheckedPush): Promise<readonly RefResult[]> {
+  async #apply(push: WriteRequest): Promise<readonly RefResult[]> {
     this.pushes.push(push);
     const next = new Map(this.#refs);
     const results: RefResult[] = push.commands.map(({ ref }) => ({ ref, status: "ok" }));

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { pipeline, Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { type Git, type GitService, isReportedToClient } from "../../../src/git/index.ts";
+import { FixtureWrite } from "./fixture-write.ts";
 import type { GitFixture } from "./git-fixture.ts";
 
 /** Serves one fixture over git's smart HTTP protocol, on its own port. */
@@ -62,12 +63,7 @@ export class GitHttpFront implements AsyncDisposable {
     } else {
       const quarantineDir = await mkdtemp(join(tmpdir(), "gitaly-test-quarantine-"));
       try {
-        const publish = this.#fixture.publish.bind(this.#fixture);
-        const answer = this.#git.receivePack(view, bodyOf(request), {
-          quarantineDir: async () => quarantineDir,
-          publish,
-          signal: left.signal,
-        });
+        const answer = new FixtureWrite(this.#git, this.#fixture, quarantineDir).receivePack(bodyOf(request), left.signal);
         await send(response, "application/x-git-receive-pack-result", answer);
       } finally {
         await rm(quarantineDir, { recursive: true, force: true });

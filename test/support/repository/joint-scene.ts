@@ -4,13 +4,13 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { createRepositoryCache, type RepositoryCache } from "../../../src/cache/index.ts";
-import type { CheckedTogether, Git, GitOptions, SmallPush } from "../../../src/git/index.ts";
+import type { CheckedTogether, Git, GitOptions, WholePack } from "../../../src/git/index.ts";
 import { joinPacks, parseWholePack } from "../../../src/git/push/join-packs.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
-import type { ObjectFormat, RefResult } from "../../../src/refs/index.ts";
+import type { LocalPack, ObjectFormat, RefResult } from "../../../src/refs/index.ts";
 import { PushBatcher, type PushBatcherOptions } from "../../../src/repository/clustered/push-batcher.ts";
-import type { ApprovedPush } from "../../../src/repository/clustered/queued-push.ts";
 import { LinkedPacks } from "../../../src/repository/index.ts";
+import type { Origin } from "../../../src/repository/write/write-request.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import { startGit } from "../git/git-fixture-start.ts";
@@ -25,13 +25,14 @@ export interface ClientPush {
   readonly refs: Readonly<Record<string, string>>;
   readonly atomic?: boolean;
   /** Default: the objects that the client's generation lacks. */
-  readonly pack?: SmallPush["pack"];
+  readonly pack?: WholePack;
   readonly signal?: AbortSignal;
   readonly actor?: string;
-  /** Default true. */
-  readonly isPush?: boolean;
-  /** Whether it was checked in a quarantine of its own, as for hooks. Default false. */
+  /** Default: client. */
+  readonly origin?: Origin;
+  /** Whether it was checked in a quarantine of its own, and seen by hooks. Default false. */
   readonly isApproved?: boolean;
+  /** The write of its outbox entry. Default: no hooks listen. */
   readonly prerequisite?: Promise<unknown>;
 }
 
@@ -55,6 +56,8 @@ export class JointScene implements AsyncDisposable {
   beforeCheck: (() => Promise<void>) | undefined;
   /** The result of the last check. */
   checked: CheckedTogether | undefined;
+  /** The time by which the batcher measures its commits. */
+  nowMs = 0;
   readonly #cache: RepositoryCache;
   readonly #format: ObjectFormat;
   readonly #parts: SceneParts;
@@ -110,7 +113,7 @@ export class JointScene implements AsyncDisposable {
       refs,
       pack,
       atomic = false,
-      isPush = true,
+      origin = "client",
       isApproved,
       signal = neverAborted,
       actor = "",
@@ -118,22 +121,24 @@ export class JointScene implements AsyncDisposable {
     }: ClientPush) => {
       const commands = Object.entries(refs).map(([ref, oid]) => ({ ref, oldOid: table.get(ref)?.oid ?? zero, newOid: oid || zero }));
       const wants = Object.values(refs).filter(Boolean);
-      const small = { commands, atomic, pack: pack ?? this.packOf(wants, known), isPush };
-      const push = isApproved ? await this.#approve(small, generation) : small;
-      return () => this.joint.join(push, { generation, actor, prerequisite }, signal);
+      const whole = pack ?? this.packOf(wants, known);
+      const written = prerequisite ?? (isApproved ? Promise.resolve() : undefined);
+      const outbox = written && { written, postReceive: async () => {} };
+      const request = { origin, commands, atomic, outbox, pack: isApproved ? await this.#check(whole, generation) : whole };
+      return () => this.joint.join(request, { base: generation, actor, staysComplete: false }, signal);
     };
     return await Promise.allSettled((await Promise.all(pushes.map(prepare))).map((join) => join()));
   }
 
-  async #approve(push: SmallPush, checkedOn: Generation): Promise<ApprovedPush> {
+  async #check(pack: WholePack, checkedOn: Generation): Promise<LocalPack> {
     await using pin = await this.#cache.acquireGeneration(checkedOn, neverAborted);
     const dir = mkdtempSync(join(this.cacheDir, "..", "approved-"));
-    const pack = await this.#parts.git.takePack(pin, dir, Readable.from([joinPacks([push.pack], this.#format)]), neverAborted);
-    return { ...push, pack, checkedOn, staysComplete: false };
+    const quarantine = await this.#parts.git.quarantine(pin, { dir }, neverAborted);
+    return await quarantine.take(Readable.from([joinPacks([pack], this.#format)]), neverAborted);
   }
 
   /** What a client sends that has `haves` from the server. */
-  packOf(wants: readonly string[], haves: readonly string[]): SmallPush["pack"] {
+  packOf(wants: readonly string[], haves: readonly string[]): WholePack {
     const input = [...wants, ...haves.map((oid) => `^${oid}`), ""].join("\n");
     const options = { input, cwd: this.work.dir, maxBuffer: 2 ** 26 };
     return this.whole(execFileSync("git", ["pack-objects", "--revs", "--thin", "--stdout", "-q"], options));
@@ -145,7 +150,7 @@ export class JointScene implements AsyncDisposable {
     await lease.snapshot(neverAborted);
   }
 
-  whole(pack: Buffer): SmallPush["pack"] {
+  whole(pack: Buffer): WholePack {
     const opened = parseWholePack(pack, this.#format);
     if (!opened) throw new Error("the test made a broken pack");
     return opened;
@@ -189,8 +194,7 @@ export class JointScene implements AsyncDisposable {
       linkedPacks: this.linkedPacks,
       git: {
         packer: this.#parts.git.packer,
-        disconnected: (...args) => this.#parts.git.disconnected(...args),
-        isFastForward: (...args) => this.#parts.git.isFastForward(...args),
+        quarantine: (...args) => this.#parts.git.quarantine(...args),
         checkTogether: async (...args) => {
           const before = this.beforeCheck;
           this.beforeCheck = undefined;
@@ -199,7 +203,7 @@ export class JointScene implements AsyncDisposable {
           return this.checked;
         },
       },
-      clock: systemClock,
+      clock: Object.assign(Object.create(systemClock), { monotonic: () => this.nowMs }),
       logger: silentLogger,
       onCommitted: ({ n }) => void this.committed.push(n),
     });

@@ -131,19 +131,18 @@ test("a write overlaps its outbox entry, and only a drain waits for the entry's 
     withDirectories: () => () => Promise.reject(new Error()),
   };
   const pushHooks = new PushHooks({ ...shared, hooks, repositories });
-  const push = await pushHooks.begin({ repository, caller: unknownCaller, base: 1, symbolicRefs: new Map() });
-  const write = push?.through(async (_push, _signal, enqueued) => {
-    steps.push("uploaded");
-    await enqueued;
+  const push = await pushHooks.begin({ repository, caller: unknownCaller, base: 1, symbolicRefs: new Map() }, () => {});
+  const enqueued = await push?.enqueue({ commands: [{ ref: "refs/heads/a", oldOid: "0", newOid: "1" }] }, neverAborted);
+  steps.push("uploaded");
+  const written = enqueued?.written.then(async () => {
     steps.push("committed");
-    return [{ ref: "refs/heads/a", status: "ok" as const }];
+    await enqueued.postReceive([{ ref: "refs/heads/a", status: "ok" }]);
   });
-  const written = write?.({ commands: [{ ref: "refs/heads/a", oldOid: "0", newOid: "1" }], atomic: true, pack: undefined }, neverAborted);
   await nextTurn();
   expect(steps).toEqual(["uploaded"]);
   put.resolve();
   await written;
-  await push?.followUp();
+  await push?.notified;
   const drained = pushHooks[Symbol.asyncDispose]().then(() => steps.push("drained"));
   await nextTurn();
   remove.resolve();

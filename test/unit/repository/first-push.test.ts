@@ -2,10 +2,11 @@ import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { RepositoryPin } from "../../../src/cache/index.ts";
-import type { CheckedPush, Git } from "../../../src/git/index.ts";
+import type { Git } from "../../../src/git/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import { packsToStore } from "../../../src/repository/clustered/first-push.ts";
 import { ScratchDirs } from "../../../src/repository/clustered/scratch-dirs.ts";
+import type { WriteRequest } from "../../../src/repository/write/write-request.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 
 test("a first push is stored as it arrived if the disk fails at its repack", async () => {
@@ -17,7 +18,7 @@ test("a first push is stored as it arrived if the disk fails at its repack", asy
   const scratch = new ScratchDirs({ quarantine: async () => ({ dir: dir.path, [Symbol.asyncDispose]: async () => {} }) });
   const warn = vi.fn();
   const deps = { git: {} as Git, logger: { ...silentLogger, warn }, scratch };
-  const stored = await packsToStore(pin, { pack, commands } as unknown as CheckedPush, undefined, deps, neverAborted);
+  const stored = await packsToStore(pin, { pack, commands } as unknown as WriteRequest, undefined, deps, neverAborted);
   expect(stored.map(({ packFile }) => packFile)).toEqual([pack.packFile]);
   expect(warn.mock.calls).toMatchObject([[expect.any(String), { error: { code: "ENOENT" } }]]);
 });

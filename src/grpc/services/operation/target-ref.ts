@@ -45,7 +45,7 @@ export async function moveTargetRef(
   could: "Could" | "could",
   signal: AbortSignal,
 ): Promise<void> {
-  await pushRef(write, update, [], signal, { ...objects, runsHooks: false }).catch((error: unknown) => {
+  await pushRef(write, update, [], signal, { ...objects, origin: "internal" }).catch((error: unknown) => {
     if (!(error instanceof RefRefused)) throw error;
     throw new CodedError(
       "failed_precondition",

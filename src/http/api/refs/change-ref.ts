@@ -25,7 +25,7 @@ export async function changeRef(
   signal: AbortSignal,
   options?: Parameters<typeof pushRef>[4],
 ): Promise<void> {
-  await pushRef(write, update, objects, signal, { ...options, isRestricted: true }).catch((error: unknown) => {
+  await pushRef(write, update, objects, signal, { ...options, origin: "api" }).catch((error: unknown) => {
     throw toApiError(error);
   });
 }

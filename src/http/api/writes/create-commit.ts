@@ -57,7 +57,7 @@ export const createCommit = operation({
       committer: toSignature(committer, deps.clock),
       message: Buffer.from(`${trimTrailing(textInputBytes(body, "message") ?? "", "\n")}\n`, "latin1"),
     };
-    const id = await commitFiles(write, commit, signal).catch((error: unknown) => {
+    const id = await commitFiles(write, { ...commit, origin: "api" }, signal).catch((error: unknown) => {
       throw toFileApiError(toApiError(error));
     });
     return newCommitResponse(request, deps, branch, id, 201);

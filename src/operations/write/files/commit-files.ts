@@ -1,6 +1,6 @@
 import { type ByteString, CodedError, type MemoryReservation, nextSlice, Slices } from "../../../base/index.ts";
 import { type LargeObject, type NewObject, objectIdOf } from "../../../git/index.ts";
-import { pushRef, type RepositoryVersion, type RepositoryWrite } from "../../../repository/index.ts";
+import { type PushRefOptions, pushRef, type RepositoryVersion, type RepositoryWrite } from "../../../repository/index.ts";
 import { type ConversionOutput, FileConverter } from "../attributes/file-converter.ts";
 import { type SignableParts, signedCommit } from "../commit-object.ts";
 import type { Draft } from "../draft.ts";
@@ -13,7 +13,7 @@ import { TreeDraft } from "./tree-draft.ts";
 export type CommitSource = RepositoryVersion | Draft;
 
 /** A commit that changes files. */
-export interface FilesCommit extends Pick<SignableParts, "signer"> {
+export interface FilesCommit extends Pick<SignableParts, "signer">, Pick<PushRefOptions, "origin"> {
   /** The full name of the target branch. */
   readonly ref: ByteString;
   /** The value that the branch must have: zeros if it must not exist. */
@@ -41,7 +41,7 @@ const maxPathParts = 2_000_000;
  * of the commit. Errors: `FileRefused`, `AttributeRefused`, `limit_exceeded`, those of `checkSignature`, `signedCommit` and `pushRef`.
  */
 export async function commitFiles(write: RepositoryWrite, commit: FilesCommit, signal: AbortSignal): Promise<string> {
-  const { parent, source, author, committer, message, signer, conversion } = commit;
+  const { parent, source, author, committer, message, signer, conversion, origin = "operation" } = commit;
   const { objectFormat } = write.base;
   const changes = await cleanChanges(commit.changes);
   const start = source ?? write.base;
@@ -64,7 +64,7 @@ export async function commitFiles(write: RepositoryWrite, commit: FilesCommit, s
   const others = source && parent !== undefined ? missingHistory(source, write.base, [parent], new Set(objects.keys()), signal) : undefined;
   // Everything that the new trees reuse comes from the parent, which is connected because a ref points at it.
   const known = parent === undefined || parent === write.base.refs.get(commit.ref)?.oid ? "history" : undefined;
-  await pushRef(write, { ref: commit.ref, oldOid: commit.oldOid, newOid }, [...objects.values()], signal, { others, known });
+  await pushRef(write, { ref: commit.ref, oldOid: commit.oldOid, newOid }, [...objects.values()], signal, { others, known, origin });
   return newOid;
 }
 

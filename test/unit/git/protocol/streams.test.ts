@@ -3,8 +3,7 @@ import { expect, test } from "vitest";
 import { feed } from "../../../../src/git/processes/feed.ts";
 import { abortOnReturn } from "../../../../src/git/protocol/abort-on-return.ts";
 import { untilAborted } from "../../../../src/git/protocol/until-aborted.ts";
-import { MessageQueue } from "../../../../src/git/push/message-queue.ts";
-import { progressFilter, pumpProgress } from "../../../../src/git/push/push-progress.ts";
+import { MessageQueue, progressFilter, pumpProgress } from "../../../../src/git/push/push-progress.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
 
 const never = new Promise<void>(() => {});

@@ -1,18 +1,15 @@
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { expect, test } from "vitest";
-import type { RepositoryView } from "../../../../src/git/index.ts";
 import { encodePkt, PktReader } from "../../../../src/git/protocol/pkt-line.ts";
-import { planPush, spreadRefusals } from "../../../../src/git/push/push-plan.ts";
 import { pushReport } from "../../../../src/git/push/push-report.ts";
-import { readPushRequest, type WireRequest } from "../../../../src/git/push/push-request.ts";
-import { refViewOf } from "../../../support/git/git-fixture.ts";
+import { type PushRequest, readPushRequest } from "../../../../src/git/push/push-request.ts";
 
 const zero = "0".repeat(40);
 const one = "1".repeat(40);
 const two = "2".repeat(40);
 
-async function read(...parts: string[]): Promise<WireRequest | undefined> {
+async function read(...parts: string[]): Promise<PushRequest | undefined> {
   const body = Buffer.concat(parts.map((part) => (/^000[012]$/.test(part) ? Buffer.from(part) : encodePkt(part))));
   return await readPushRequest(
     new PktReader(
@@ -34,7 +31,7 @@ test("a request has commands, capabilities, shallow lines and options", async ()
     "ci.skip",
     "0000",
   );
-  expect(request?.changes).toEqual([
+  expect(request?.commands).toEqual([
     { ref: "refs/heads/a", oldOid: zero, newOid: one },
     { ref: "refs/heads/b", oldOid: one, newOid: zero },
   ]);
@@ -71,9 +68,9 @@ test("a push with options that would not fit into the environment of a hook is r
   });
 });
 
-function request(...changes: [string, string, string][]): WireRequest {
+function request(...changes: [string, string, string][]): PushRequest {
   return {
-    changes: changes.map(([oldOid, newOid, ref]) => ({ oldOid, newOid, ref })),
+    commands: changes.map(([oldOid, newOid, ref]) => ({ oldOid, newOid, ref })),
     capabilities: new Set(["report-status"]),
     atomic: false,
     showsProgress: false,
@@ -82,42 +79,6 @@ function request(...changes: [string, string, string][]): WireRequest {
     pushOptions: [],
   };
 }
-
-const view: RepositoryView = {
-  objectFormat: "sha1",
-  head: "refs/heads/main",
-  symbolicRefs: new Map(),
-  refs: refViewOf([{ name: "refs/heads/main", oid: one }]),
-  snapshot: () => Promise.reject(new Error("not needed")),
-};
-
-test("commands are refused if they are invalid without their objects, and an atomic push is refused as a whole", async () => {
-  const changes = await planPush(
-    view,
-    request([zero, one, "refs/heads/ok"], [one, zero, "refs/heads/main"], [zero, one, "refs/x"], [zero, zero, "refs/heads/absent"]),
-    {},
-  );
-  expect(changes.map((change) => change.refusal?.reason)).toEqual([
-    undefined,
-    "deletion of the current branch prohibited",
-    "funny refname",
-    undefined,
-  ]);
-  expect(changes.map((change) => change.isNoop)).toEqual([false, false, false, true]);
-  spreadRefusals(changes, false);
-  expect(changes[0]?.refusal).toBeUndefined();
-  spreadRefusals(changes, true);
-  expect(changes[0]?.refusal?.reason).toBe("atomic push failure");
-});
-
-test("a missing ref can be deleted only by a client that knows that it is missing", async () => {
-  const changes = await planPush(view, request([one, zero, "refs/heads/gone"], [zero, zero, "refs/heads/never"]), {});
-  // The first one goes to the commit, which compares the old value. Otherwise two clients could both delete the same ref.
-  expect(changes.map((change) => [change.refusal, change.isNoop])).toEqual([
-    [undefined, false],
-    [undefined, true],
-  ]);
-});
 
 test("the report is sent plainly, on band 1 or not at all, as the client's capabilities say", async () => {
   const outcome = {

@@ -34,13 +34,15 @@ test.each([
   const unused = {} as Pick<ClusteredHooksDeps, "store" | "storage" | "copies">;
   const stored = { directoryToRun: async () => undefined, warnIfSkipped: async () => {} };
   await using pushHooks = clusteredHooks({ ...shared, ...unused, hooks, cluster, stored, quarantines: new QuarantineRegistry() });
-  const push = await pushHooks.begin({
-    repository: { storageName: "default", relativePath: "a.git" },
-    caller: pusher,
-    symbolicRefs: new Map(),
-    base: 1,
-  });
-  const open = async () => ({ gitDir: "/view", objectDir: "/quarantine/0123" });
-  await push?.inspect({ commands: [], pushOptions: [], atomic: false, pack: undefined, open }, neverAborted);
+  const push = await pushHooks.begin(
+    {
+      repository: { storageName: "default", relativePath: "a.git" },
+      caller: pusher,
+      symbolicRefs: new Map(),
+      base: 1,
+    },
+    () => {},
+  );
+  await push?.preReceive({ commands: [] }, { gitDir: "/view", objectDir: "/quarantine/0123" }, neverAborted);
   expect(bodies.map(({ env }) => JSON.parse(env).GIT_OBJECT_DIRECTORY_RELATIVE)).toEqual([expected]);
 });

@@ -13,7 +13,7 @@ const command = (text: string) => {
 };
 const table = (...refs: readonly string[]) => applyUpdates(emptyRefTable("sha1"), refs.map(command), "sha1");
 const pack = { objectCount: 0, entries: new Uint8Array() };
-const member = (commands: readonly string[], atomic = false) => ({ commands, push: { commands: commands.map(command), atomic, pack } });
+const member = (commands: readonly string[], atomic = false) => ({ commands, request: { commands: commands.map(command), atomic, pack } });
 
 /** "c b": refs/heads/c leads to refs/heads/b. */
 const symbolic = (...refs: readonly string[]): SymbolicRefs =>
@@ -68,7 +68,7 @@ test("every push gets a place, and the chosen ones succeed as one atomic push", 
       expect(together.length + later.length + refused.size + alone.length).toBe(members.length);
       // Otherwise a group could wait for ever.
       if (later.length > 0) expect(together.length).toBeGreaterThan(0);
-      const updates = together.flatMap(({ push }) => push.commands);
+      const updates = together.flatMap(({ request }) => request.commands);
       const { results } = runSteps(
         mergeUpdates(new RefOverlay(refs, zero, symbolicRefs), "sha1", {
           updates,

@@ -3,6 +3,7 @@ import { CodedError } from "../../../../../src/base/index.ts";
 import { sshReceivePack } from "../../../../../src/grpc/services/ssh/ssh-receive-pack.ts";
 import type { SSHReceivePackRequest__Output } from "../../../../../src/proto/gen/gitaly/SSHReceivePackRequest.ts";
 import type { SSHReceivePackResponse } from "../../../../../src/proto/gen/gitaly/SSHReceivePackResponse.ts";
+import { fakePushGit, pushOfCreation } from "../../../../support/git/fake-push.ts";
 import { collect, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const first: SSHReceivePackRequest__Output = {
@@ -14,23 +15,24 @@ async function* stream(...messages: SSHReceivePackRequest__Output[]) {
   yield* messages;
 }
 
-const said = (text: string) => ({ ...first, stdin: Buffer.from(text) });
+const said = (text: string | Buffer) => ({ ...first, stdin: Buffer.from(text) });
 
-function fixtureWith(receivePack: NonNullable<ServicesFixture["git"]["receivePack"]>): ServicesFixture {
+function fixtureWith(receivePack = fakePushGit().receivePack): ServicesFixture {
   const fixture = new ServicesFixture();
   fixture.add("a.git");
-  fixture.git = { advertise: () => [Buffer.from("refs")], receivePack };
+  fixture.git = { ...fakePushGit(), advertise: () => [Buffer.from("refs")], receivePack };
   return fixture;
 }
 
 test("a push gets the refs first, and its user's name is on what it writes", async () => {
-  const fixture = fixtureWith(async function* (_view, body, options) {
-    expect(options.staysOpen).toBe(true);
-    await options.publish({ commands: [], atomic: false, pack: undefined }, options.signal);
-    for await (const bytes of body) yield bytes;
-  });
-  const answer = await collect(sshReceivePack(fixture.deps)(stream(first, said("PA"), said("CK")), fixture.call()));
-  expect(answer.map(({ stdout }) => String(stdout))).toEqual(["refs", "PA", "CK"]);
+  const fixture = fixtureWith();
+  // The client waits for the report without ending its stream.
+  const requests = async function* () {
+    yield* stream(first, said(pushOfCreation.subarray(0, 50)), said(pushOfCreation.subarray(50)));
+    await new Promise(() => {});
+  };
+  const answer = await collect(sshReceivePack(fixture.deps)(requests(), fixture.call()));
+  expect(answer.map(({ stdout }) => String(stdout))).toEqual(["refs", "000eunpack ok\n0014ok refs/heads/a\n0000"]);
   expect(fixture.published).toMatchObject([{ path: "a.git", actor: "ann" }]);
   expect(fixture.openLeases).toBe(0);
 });
@@ -47,8 +49,7 @@ test.each([
   [{ clientText: "protocol error: expected old/new/ref, got 'x'" }, "internal", "cmd wait: exit status 128"],
   [{ clientText: "the remote end hung up unexpectedly" }, "cancelled", "user canceled the push"],
 ])("nonsense ends the push with %j, and the exit status comes before the error", async (fields, code, message) => {
-  // biome-ignore lint/correctness/useYield: it fails at once
-  const fixture = fixtureWith(async function* () {
+  const fixture = fixtureWith(() => {
     throw new CodedError("protocol_error", "nonsense", fields);
   });
   const answer: SSHReceivePackResponse[] = [];

@@ -1,8 +1,8 @@
-import { type ByteString, type Caller, CodedError, type RepositoryName } from "../base/index.ts";
-import { isZeroOid, type RefUpdate, zeroOid } from "../refs/index.ts";
-import { checkHistory } from "./check-history.ts";
+import { type ByteString, type Caller, CodedError, type RepositoryName } from "../../base/index.ts";
+import { isZeroOid, type RefUpdate, zeroOid } from "../../refs/index.ts";
+import { checkHistory } from "../check-history.ts";
+import type { Repositories, RepositoryVersion } from "../repositories.ts";
 import { checkMoved, checkNewName } from "./ref-refused.ts";
-import type { Repositories, RepositoryVersion } from "./repositories.ts";
 
 /** A new value for one ref, outside a push. Revisions of zeros stand for "no ref". */
 export interface WriteRefOptions {
@@ -33,7 +33,7 @@ export async function writeRef(
     const update = await updateFor(write.base, options, signal);
     if (isZeroOid(update.oldOid) && isZeroOid(update.newOid)) return;
     checkNewName(update);
-    const [result] = await write.commit({ commands: [update], atomic: true, pack: undefined, isPush: false }, signal);
+    const [result] = await write.commit({ origin: "internal", commands: [update], atomic: true, pack: undefined }, signal);
     if (result?.status === "ok") return;
     const fields = { ref: options.ref, reason: result?.reason };
     if (result?.status !== "rejected") throw new CodedError("outcome_unknown", "the ref may or may not have moved", fields);

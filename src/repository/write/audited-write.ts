@@ -1,17 +1,18 @@
-import { type CheckedPush, type PushReport, reportOf, type ServerPush } from "../git/index.ts";
-import type { AuditEvent, AuditLog } from "../policy/audit/index.ts";
-import { isZeroOid, type RefResult, type RefUpdate } from "../refs/index.ts";
-import type { PushOptions, RepositoryVersion, RepositoryWrite } from "./repositories.ts";
+import { type PushReport, reportOf } from "../../git/index.ts";
+import type { AuditEvent, AuditLog } from "../../policy/audit/index.ts";
+import { isZeroOid, type RefResult, type RefUpdate } from "../../refs/index.ts";
+import type { ReceivePackOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
+import type { Origin, WriteRequest } from "./write-request.ts";
 
 /** A write whose result is in the audit log. */
 export class AuditedWrite implements RepositoryWrite {
   readonly #write: RepositoryWrite;
-  readonly #origin: AuditEvent;
+  readonly #baseEvent: AuditEvent;
   readonly #audit: AuditLog;
 
   constructor(write: RepositoryWrite, event: AuditEvent, audit: AuditLog) {
     this.#write = write;
-    this.#origin = event;
+    this.#baseEvent = event;
     this.#audit = audit;
   }
 
@@ -30,7 +31,7 @@ export class AuditedWrite implements RepositoryWrite {
   async *receivePack(
     body: AsyncIterable<Uint8Array>,
     signal: AbortSignal,
-    options: PushOptions = {},
+    options: ReceivePackOptions = {},
   ): AsyncGenerator<Uint8Array, void, undefined> {
     let isAudited = false;
     const onReport = (report: PushReport) => {
@@ -46,16 +47,16 @@ export class AuditedWrite implements RepositoryWrite {
     }
   }
 
-  push(push: ServerPush, signal: AbortSignal, options?: PushOptions): Promise<readonly RefResult[]> {
-    return this.#noted(push.updates, this.#write.push(push, signal, options));
+  push(request: WriteRequest<AsyncIterable<Uint8Array>>, signal: AbortSignal): Promise<readonly RefResult[]> {
+    return this.#noted(request.commands, this.#write.push(request, signal));
   }
 
-  async keep(pack: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void> {
-    await this.#write.keep(pack, signal, options);
+  async keep(pack: AsyncIterable<Uint8Array>, signal: AbortSignal, origin?: Origin): Promise<void> {
+    await this.#write.keep(pack, signal, origin);
   }
 
-  commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
-    return this.#noted(push.commands, this.#write.commit(push, signal));
+  commit(request: WriteRequest, signal: AbortSignal): Promise<readonly RefResult[]> {
+    return this.#noted(request.commands, this.#write.commit(request, signal));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -63,8 +64,8 @@ export class AuditedWrite implements RepositoryWrite {
   }
 
   get #event(): AuditEvent {
-    const { repository } = this.#origin;
-    return { ...this.#origin, repository: repository && { ...repository, id: this.repoId } };
+    const { repository } = this.#baseEvent;
+    return { ...this.#baseEvent, repository: repository && { ...repository, id: this.repoId } };
   }
 
   async #noted(changes: readonly RefUpdate[], writing: Promise<readonly RefResult[]>): Promise<readonly RefResult[]> {

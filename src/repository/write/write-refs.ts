@@ -1,9 +1,9 @@
-import { type ByteString, type Caller, forEachInSlices, type RepositoryName } from "../base/index.ts";
-import { isZeroOid, type RefUpdate, zeroOid } from "../refs/index.ts";
-import { checkHistory } from "./check-history.ts";
-import { isObjectPool } from "./object-pools.ts";
+import { type ByteString, type Caller, forEachInSlices, type RepositoryName } from "../../base/index.ts";
+import { isZeroOid, type RefUpdate, zeroOid } from "../../refs/index.ts";
+import { checkHistory } from "../check-history.ts";
+import { isObjectPool } from "../object-pools.ts";
+import type { Repositories, RepositoryVersion } from "../repositories.ts";
 import { checkMoved, checkNewName, RefRefused } from "./ref-refused.ts";
-import type { Repositories, RepositoryVersion } from "./repositories.ts";
 
 /** A ref with the value that it is to have. An id of zeros stands for "no ref". */
 export interface WantedRef {
@@ -35,7 +35,7 @@ export async function writeRefs(
     if (commands.length === 0) return;
     // A pool copies existing refs under longer names.
     if (!isObjectPool(name)) await forEachInSlices(commands, checkNewName);
-    const results = await write.commit({ commands, atomic: true, pack: undefined, isPush: false }, signal);
+    const results = await write.commit({ origin: "internal", commands, atomic: true, pack: undefined }, signal);
     if (results.every(({ status }) => status === "ok")) return;
     const seen = commands.map(({ oldOid }) => oldOid).join();
     if (seen === lastSeen || races === maxRaces || results.some(({ status }) => status === "unknown")) return checkMoved(commands, results);

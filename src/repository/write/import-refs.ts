@@ -1,10 +1,11 @@
-import { type Caller, CodedError, displayText, neverAborted, type RepositoryName } from "../base/index.ts";
-import { maxPushChanges, type ServerPush } from "../git/index.ts";
-import { HooksRefused } from "../hooks/index.ts";
-import { isZeroOid, type RefUpdate } from "../refs/index.ts";
-import { checkHistory } from "./check-history.ts";
+import { type Caller, CodedError, displayText, neverAborted, type RepositoryName } from "../../base/index.ts";
+import { maxPushChanges } from "../../git/index.ts";
+import { HooksRefused } from "../../hooks/index.ts";
+import { isZeroOid, type RefUpdate } from "../../refs/index.ts";
+import { checkHistory } from "../check-history.ts";
+import type { Repositories, RepositoryWrite } from "../repositories.ts";
 import { checkMoved, RefRefused } from "./ref-refused.ts";
-import type { PushOptions, Repositories, RepositoryWrite } from "./repositories.ts";
+import type { WriteRequest } from "./write-request.ts";
 
 /** A repository whose refs are imported. */
 export interface RefTarget {
@@ -59,7 +60,7 @@ async function storeObjects(
 ): Promise<void> {
   {
     await using write = await repositories.write(name, signal, caller);
-    await write.keep(pack, signal, { isImport: true });
+    await write.keep(pack, signal, "import");
   }
   await using version = await repositories.open(name, signal, { toWrite: true });
   await checkHistory(version, updates, signal);
@@ -84,27 +85,26 @@ export async function importInto(
 ): Promise<void> {
   const kept = updates.filter(({ newOid }) => !isZeroOid(newOid));
   const pack = kept.length > 0 && typeof objects === "function" ? objects(kept) : undefined;
-  const options = { runsHooks: false, isPush: false, hideRefs: [], known: objects === "stored" ? ("history" as const) : undefined };
-  await pushImport(write, { updates, pack }, "source", signal, options);
+  await pushImport(write, { origin: "import", commands: updates, pack, known: objects === "stored" ? "history" : undefined }, signal);
 }
 
 /** Pushes existing history. Errors: those of `RepositoryWrite.push`, `failed_precondition` if a ref is rejected, `outcome_unknown`. */
 export async function pushImport(
   write: RepositoryWrite,
-  push: ServerPush,
-  source: "bundle" | "source",
+  request: Omit<WriteRequest<AsyncIterable<Uint8Array>>, "atomic">,
   signal: AbortSignal,
-  options: PushOptions = {},
 ): Promise<void> {
+  const { origin, commands } = request;
   // A draft without refs becomes an empty repository.
-  if (push.updates.length === 0) return void (await write.commit({ commands: [], atomic: true, pack: undefined }, signal));
-  const results = await write.push(push, signal, { ...options, isImport: true });
+  if (commands.length === 0) return void (await write.commit({ origin, commands, atomic: true, pack: undefined }, signal));
+  const results = await write.push({ ...request, atomic: true }, signal);
   try {
-    checkMoved(push.updates, results);
+    checkMoved(commands, results);
   } catch (error) {
     if (!(error instanceof RefRefused || error instanceof HooksRefused)) throw error;
     const { ref } = error.update;
     const reason = error instanceof HooksRefused ? error.message : error.fields["reason"];
+    const source = origin === "bundle" ? "bundle" : "source";
     throw new CodedError("failed_precondition", `the repository refuses a ref of the ${source}: ${reason} (${displayText(ref)})`, { ref });
   }
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { CodedError, neverAborted, unknownCaller } from "../../../src/base/index.ts";
-import type { CheckedPush } from "../../../src/git/index.ts";
-import type { RefEntry, RefResult } from "../../../src/refs/index.ts";
-import { type Repositories, type RepositoryWrite, writeRef } from "../../../src/repository/index.ts";
+import { CodedError, neverAborted, unknownCaller } from "../../../../src/base/index.ts";
+import type { RefEntry, RefResult } from "../../../../src/refs/index.ts";
+import { type Repositories, type RepositoryWrite, writeRef } from "../../../../src/repository/index.ts";
+import type { WriteRequest } from "../../../../src/repository/write/write-request.ts";
 
 const name = { storageName: "default", relativePath: "a.git" };
 const oid = (digit: string) => digit.repeat(40);
@@ -11,7 +11,7 @@ const ok: RefResult = { ref: "refs/heads/a", status: "ok" };
 
 /** Each write finds the next of `values` at the ref, and ends with the next of `results`. */
 function scene(values: readonly string[], results: readonly RefResult[], walk: () => void = () => {}) {
-  const pushes: CheckedPush[] = [];
+  const pushes: WriteRequest[] = [];
   let writes = 0;
   const write = (): RepositoryWrite => {
     const value = values[writes] as string;
@@ -27,7 +27,7 @@ function scene(values: readonly string[], results: readonly RefResult[], walk: (
         return [];
       },
     };
-    const commit = async (push: CheckedPush) => {
+    const commit = async (push: WriteRequest) => {
       pushes.push(push);
       return [result];
     };
@@ -48,7 +48,7 @@ test("without an old value, the ref moves from wherever others have moved it mea
   const { run, pushes } = scene([oid("1"), oid("2")], [rejected("is at 2"), ok]);
   await run();
   expect(pushes.map(({ commands }) => commands[0]?.oldOid)).toEqual([oid("1"), oid("2")]);
-  expect(pushes.every(({ isPush }) => isPush === false)).toBe(true);
+  expect(pushes.every(({ origin }) => origin === "internal")).toBe(true);
 });
 
 test("if nobody has moved the ref, it is refused for another reason, which the caller gets", async () => {

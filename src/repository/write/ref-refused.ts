@@ -1,6 +1,6 @@
-import { CodedError, displayText } from "../base/index.ts";
-import { outcomeUnknownError } from "../git/index.ts";
-import { isZeroOid, type RefProblem, type RefResult, type RefUpdate, refNameExcess } from "../refs/index.ts";
+import { CodedError, displayText } from "../../base/index.ts";
+import { outcomeUnknownError } from "../../git/index.ts";
+import { isZeroOid, type RefProblem, type RefResult, type RefUpdate, refNameExcess } from "../../refs/index.ts";
 
 /** A ref cannot get its new value. */
 export class RefRefused extends CodedError {
