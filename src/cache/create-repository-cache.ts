@@ -55,7 +55,7 @@ export interface RepositoryCacheDeps extends MonitorDeps {
 }
 
 /** How many generations `acquire` tries if each one is superseded and loses its artifacts while it is read. */
-const maxProbes = 5;
+const maxLookups = 5;
 
 /**
  * Opens the cache in `options.dir`, which no other process may use. Keeps the artifacts of an earlier process, and removes
@@ -158,11 +158,11 @@ class DiskRepositoryCache implements LocalRepositoryCache {
 
   async acquire(path: string, signal: AbortSignal): Promise<Pin> {
     let last: { generation: Generation; error: unknown } | undefined;
-    for (let probe = 0; ; probe++) {
+    for (let lookup = 0; ; lookup++) {
       const generation = await this.#deps.storage.newest(path, signal);
       if (!generation) throw new CodedError("repository_not_found", "repository not found", { relativePath: path });
       if (last?.generation.digest === generation.digest) this.#alarm(generation, last.error);
-      if (last && (last.generation.digest === generation.digest || probe >= maxProbes)) throw last.error;
+      if (last && (last.generation.digest === generation.digest || lookup >= maxLookups)) throw last.error;
       try {
         return await this.acquireGeneration(generation, signal);
       } catch (error) {

@@ -31,6 +31,7 @@ export { LoadMeter } from "./load/load-meter.ts";
 export { LoadWatch } from "./load/load-watch.ts";
 export { meteredReads, openHeatWatch } from "./load/open-heat-watch.ts";
 export { confirmDrain } from "./membership/confirm-drain.ts";
+export { defaultRingTask } from "./membership/default-ring.ts";
 export { gossipEncryption } from "./membership/gossip-encryption.ts";
 export { liveNodes, livenessOf, nodesWithoutRelay } from "./membership/live-nodes.ts";
 export { MemberViews } from "./membership/member-view.ts";
@@ -39,7 +40,6 @@ export { joinProblems, MembershipCheck } from "./membership/membership-check.ts"
 export { clusterIdCodec, encodeNodeMeta, type NodeState } from "./membership/node-meta.ts";
 export { type DecidedRing, defaultRing, firstDecided, isDecided } from "./membership/ring-settings.ts";
 export { checkStorageName, databaseConflict, noDatabase, ringConflicts } from "./membership/setting-conflicts.ts";
-export { defaultRingTask } from "./membership/settle-ring.ts";
 export { writableRecordFormat } from "./membership/shared-record-format.ts";
 export { NodeStatus } from "./node-status.ts";
 export { grpcPeerOf, isAuthError, type PeerCredentials, parsePeerAddress, peerClient } from "./peer-client.ts";
@@ -53,7 +53,7 @@ export { endpointsMessage } from "./reachability/probe-messages.ts";
 export { ProbeResponder } from "./reachability/probe-responder.ts";
 export { testPaths } from "./reachability/test-paths.ts";
 export { RevokedTokens } from "./revoked-tokens.ts";
-export { belongsToCluster, checkNotMovedFrom, followMove, isMarked, markDataDir } from "./state/cluster-id-file.ts";
+export { belongsToCluster, checkNotMovedFrom, followMove, hasClusterId, recordClusterId } from "./state/cluster-id-file.ts";
 export {
   forgetPort,
   type PersistedPorts,

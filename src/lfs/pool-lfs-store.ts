@@ -79,7 +79,7 @@ function directLfsStore(incarnation: Generation, lfsObjects: LfsObjects, store: 
 function checkWritable({ health: { state, message } }: RepositoryStorage): void {
   if (state === "proven") return;
   if (state === "unproven") {
-    throw new CodedError("store_unavailable", "the object store has not passed the write probe yet", {}, { retryAfterMs: 1000 });
+    throw new CodedError("store_unavailable", "the object store has not passed the self-test yet", {}, { retryAfterMs: 1000 });
   }
   throw new CodedError("store_refuses_writes", "the object store does not accept writes", { storeAnswer: message });
 }

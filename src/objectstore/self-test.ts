@@ -12,28 +12,28 @@ import { describeFailure } from "./common/bucket-failure.ts";
 import { listPages } from "./common/listing.ts";
 import type { CreateResult, ObjectStore } from "./common/object-store.ts";
 
-/** What the probe of the store found, see `probeStore`. */
+/** What the self-test of the store found, see `selfTestStore`. */
 export interface StoreHealth {
   readonly state: "unproven" | "proven" | "read_only" | "broken";
   /** Empty when proven. */
   readonly message: string;
   readonly code?: Code;
-  /** Why the last request since the probe failed; "" if it succeeded. For diagnostics only. */
+  /** Why the last request since the self-test failed; "" if it succeeded. For diagnostics only. */
   readonly lastError?: string;
 }
 
 const raceWidth = 16;
-const maxProbeBytes = 1024;
+const maxObjectBytes = 1024;
 const maxCreates = 6;
 /** How long the race goes on after its first winner. SeaweedFS 4.18 takes two seconds for each loser, one after the other. */
 const raceTailMs = 2000;
 
-export interface ProbeOptions {
-  /** Timeout of the whole probe, in milliseconds. Default 60,000. */
-  readonly probeTimeoutMs: number;
+export interface SelfTestOptions {
+  /** Timeout of the whole self-test, in milliseconds. Default 60,000. */
+  readonly selfTestTimeoutMs: number;
 }
 
-export interface ProbeDeps {
+export interface SelfTestDeps {
   readonly store: ObjectStore;
   readonly clock: Clock;
   readonly random: Random;
@@ -47,34 +47,34 @@ export interface ProbeDeps {
  * - `broken`: reads or lists do not show what was written, so the store cannot be used.
  * - `unproven`: the store could not be reached; try again.
  */
-export async function probeStore(deps: ProbeDeps, options: ProbeOptions, signal: AbortSignal): Promise<StoreHealth> {
-  using deadline = startDeadline(deps.clock, options.probeTimeoutMs, signal);
-  const probe = new Probe(deps, deadline.signal);
+export async function selfTestStore(deps: SelfTestDeps, options: SelfTestOptions, signal: AbortSignal): Promise<StoreHealth> {
+  using deadline = startDeadline(deps.clock, options.selfTestTimeoutMs, signal);
+  const test = new SelfTest(deps, deadline.signal);
   try {
     // Lists come before reads of absent keys, which AWS denies without the permission to list.
-    const health = (await probe.createOnly()) ?? (await probe.race()) ?? (await probe.listOrder()) ?? (await probe.readAfterWrite());
+    const health = (await test.createOnly()) ?? (await test.race()) ?? (await test.listOrder()) ?? (await test.readAfterWrite());
     return health ?? { state: "proven", message: "" };
   } catch (error) {
     signal.throwIfAborted();
     if (deadline.signal.aborted) {
       const cause = deps.store.lastError || "the object store does not respond";
-      return { state: "unproven", message: `the probe timed out: ${cause}`, code: "deadline_exceeded" };
+      return { state: "unproven", message: `the self-test timed out: ${cause}`, code: "deadline_exceeded" };
     }
     if (CodedError.is(error)) return { state: "unproven", message: describeFailure(error), code: error.code };
     const message = error instanceof Error ? error.message : "the object store is unavailable";
     return { state: "unproven", message, code: "store_unavailable" };
   } finally {
-    await probe.cleanUp();
+    await test.cleanUp();
   }
 }
 
-class Probe {
-  readonly #deps: ProbeDeps;
+class SelfTest {
+  readonly #deps: SelfTestDeps;
   readonly #signal: AbortSignal;
   readonly #prefix: string;
   readonly #written: string[] = [];
 
-  constructor(deps: ProbeDeps, signal: AbortSignal) {
+  constructor(deps: SelfTestDeps, signal: AbortSignal) {
     this.#deps = deps;
     this.#signal = signal;
     this.#prefix = `probe/${randomHex(deps.random, 16)}/`;
@@ -148,7 +148,7 @@ class Probe {
     return asExpected ? undefined : broken("the store does not list new keys at once and in byte order");
   }
 
-  /** Removes the probe's keys, best effort. Leftovers are small and below `probe/`. */
+  /** Removes the self-test's keys, best effort. Leftovers are small and below `probe/`. */
   async cleanUp(): Promise<void> {
     const { clock, store } = this.#deps;
     using deadline = startDeadline(clock, 5000);
@@ -218,7 +218,7 @@ class Probe {
   }
 
   async #get(key: string): Promise<string | undefined> {
-    const bytes = await this.#deps.store.get(key, maxProbeBytes, this.#signal);
+    const bytes = await this.#deps.store.get(key, maxObjectBytes, this.#signal);
     return bytes === undefined ? undefined : Buffer.from(bytes).toString();
   }
 }

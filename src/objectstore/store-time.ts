@@ -16,11 +16,11 @@ export async function readStoreTime(
   const key = prefix + randomHex(random, 16);
   await store.put(key, new Uint8Array(), signal);
   const writtenAtMs = clock.monotonic();
-  const probes = await listAll(store, prefix, signal);
-  const own = probes.find((probe) => probe.key === key);
+  const objects = await listAll(store, prefix, signal);
+  const own = objects.find((object) => object.key === key);
   if (!own) throw new CodedError("store_unavailable", "the object store does not list an object that it took", { key });
   // Also removes the leftovers of nodes that stopped at this point.
-  const done = probes.filter((probe) => probe === own || probe.lastModifiedMs < own.lastModifiedMs - leftoverMs);
-  await Promise.all(done.map((probe) => store.delete(probe.key, signal)));
+  const done = objects.filter((object) => object === own || object.lastModifiedMs < own.lastModifiedMs - leftoverMs);
+  await Promise.all(done.map((object) => store.delete(object.key, signal)));
   return () => own.lastModifiedMs + (clock.monotonic() - writtenAtMs);
 }

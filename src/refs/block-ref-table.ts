@@ -22,7 +22,7 @@ const blockBytes = 4096;
 const maxBlocksPerRead = 16;
 const maxCachedBlocks = 16;
 /** Enough for the rest of one ordinary entry and the next one. */
-const probeBytes = 512;
+const firstReadBytes = 512;
 /** Approximate memory of one `BlockStart`. */
 const blockStartBytes = 128;
 const LF = 0x0a;
@@ -157,7 +157,7 @@ export class BlockRefTable implements SortedRefs {
 
   /** The first entry that starts after `position`. */
   #entryAfter(position: number): BlockStart {
-    for (let length = probeBytes; position < this.textBytes; length *= 4) {
+    for (let length = firstReadBytes; position < this.textBytes; length *= 4) {
       const text = this.#readExactly(position, Math.min(length, this.textBytes - position));
       let start = text.indexOf(LF) + 1;
       if (start > 0 && text[start] === CARET) start = text.indexOf(LF, start) + 1;

@@ -2,11 +2,11 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { abortable, CodedError, errnoOf, neverAborted, ProcessKeepAlive, startDeadline, systemClock, systemRandom } from "../base/index.ts";
 import { locateBinaries } from "../catalog/index.ts";
-import { checkNotMovedFrom, isMarked } from "../cluster/index.ts";
+import { checkNotMovedFrom, hasClusterId } from "../cluster/index.ts";
 import type { Config, StorageDirectory } from "../config/index.ts";
 import { createLoadBalancer, serverNames } from "../db/index.ts";
 import { createGit } from "../git/index.ts";
-import { describeClockSkew, openObjectStore, probeStore, readStoreTime, redactStoreUrl } from "../objectstore/index.ts";
+import { describeClockSkew, openObjectStore, readStoreTime, redactStoreUrl, selfTestStore } from "../objectstore/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../observability/index.ts";
 import { readStoreIdentity } from "../storage/index.ts";
 import { checkMembership } from "./check-membership.ts";
@@ -78,12 +78,12 @@ async function checkGit(config: Config): Promise<string> {
 async function checkStore(config: Config): Promise<string> {
   const dataDir = config.dataDir ?? defaultDataDir(process.env);
   const url = config.objectStorage.url ?? pathToFileURL(join(dataDir, "objects")).href;
-  await using store = await openObjectStore(url, parts, { create: !isMarked(dataDir) }).catch((cause: unknown) => {
+  await using store = await openObjectStore(url, parts, { create: !hasClusterId(dataDir) }).catch((cause: unknown) => {
     throw new Error(redactStoreUrl(url), { cause });
   });
   const storeDeps = { clock: systemClock, random: systemRandom, store };
-  // The probe has its own deadline, after which it reports the store's last error.
-  const health = await probeStore(storeDeps, { probeTimeoutMs: checkTimeoutMs }, neverAborted);
+  // The self-test has its own deadline, after which it reports the store's last error.
+  const health = await selfTestStore(storeDeps, { selfTestTimeoutMs: checkTimeoutMs }, neverAborted);
   if (health.state !== "proven") {
     throw new CodedError(health.code ?? "failed_precondition", `${redactStoreUrl(url)} is ${health.state}: ${health.message}`);
   }

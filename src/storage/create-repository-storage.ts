@@ -9,7 +9,7 @@ import {
   sharedAbortController,
 } from "../base/index.ts";
 import type { ObjectStore, StoreHealth } from "../objectstore/index.ts";
-import { listPages, type ProbeOptions, probeStore, readStoreTime } from "../objectstore/index.ts";
+import { listPages, readStoreTime, type SelfTestOptions, selfTestStore } from "../objectstore/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
 import type { ProtectionChange } from "../refs/index.ts";
 import type { MonitorDeps } from "../tasks/index.ts";
@@ -61,7 +61,7 @@ import { listPaths } from "./scan/repository-scan.ts";
 /** Limits and timeouts of a repository storage. */
 export interface RepositoryStorageOptions
   extends PublisherOptions,
-    ProbeOptions,
+    SelfTestOptions,
     GenerationReaderOptions,
     Omit<CollectOptions, "purgedPath"> {
   /** Memory for ref tables, in bytes. Default 268,435,456. */
@@ -78,7 +78,7 @@ const defaultRepositoryStorageOptions: Omit<RepositoryStorageOptions, "writer"> 
   maxGroupSize: 64,
   maxQueuedPushes: 1000,
   maxUpdates: 100_000,
-  probeTimeoutMs: 60_000,
+  selfTestTimeoutMs: 60_000,
   knownGenerations: 10_000,
   knownGenerationsBytes: 256 * 1024 * 1024,
   refTableCacheBytes: 256 * 1024 * 1024,
@@ -109,10 +109,10 @@ export interface RepositoryStorageDeps
   readonly changes?: ChangeTracker;
 }
 
-/** A storage that writes only after a probe has proven its store. Its health is `unproven` until then. */
-export interface ProbedRepositoryStorage extends RepositoryStorage, StorageHousekeeping {
-  /** Probes the store once and records the result as the storage's health. */
-  probe(signal: AbortSignal): Promise<StoreHealth>;
+/** A storage that writes only after a self-test has proven its store. Its health is `unproven` until then. */
+export interface StoredRepositories extends RepositoryStorage, StorageHousekeeping {
+  /** Tests the store once and records the result as the storage's health. */
+  selfTest(signal: AbortSignal): Promise<StoreHealth>;
   setHealth(health: StoreHealth): void;
   /** Keeps ref tables on disk from now on. The disk cache downloads through this storage, so it is created later. */
   cacheRefTablesIn(files: RefTableFiles): void;
@@ -122,14 +122,14 @@ export interface ProbedRepositoryStorage extends RepositoryStorage, StorageHouse
 export function createRepositoryStorage(
   options: Partial<RepositoryStorageOptions> & { readonly writer: string },
   deps: RepositoryStorageDeps,
-): ProbedRepositoryStorage {
+): StoredRepositories {
   return new StoreRepositoryStorage({ ...defaultRepositoryStorageOptions, ...options }, deps);
 }
 
 /** With the cache's 16 downloads, this leaves half of the store's 64 concurrent requests to small ones. */
 const maxExtraConnections = 16;
 
-class StoreRepositoryStorage implements ProbedRepositoryStorage {
+class StoreRepositoryStorage implements StoredRepositories {
   readonly repair: StoreRepair;
   readonly purge: StorePurge;
   readonly #options: RepositoryStorageOptions;
@@ -185,14 +185,14 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     this.#health = health;
   }
 
-  async probe(signal: AbortSignal): Promise<StoreHealth> {
-    this.#health = await probeStore(this.#deps, this.#options, signal);
+  async selfTest(signal: AbortSignal): Promise<StoreHealth> {
+    this.#health = await selfTestStore(this.#deps, this.#options, signal);
     return this.#health;
   }
 
   async newest(path: string, signal: AbortSignal): Promise<Generation | undefined> {
     checkRelativePath(path);
-    const newest = await this.#leasedReads.probe(path, signal);
+    const newest = await this.#leasedReads.lookUp(path, signal);
     return newest?.state === "live" ? newest : undefined;
   }
 
@@ -369,7 +369,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     if (state === "unproven") {
       throw new CodedError(
         "store_unavailable",
-        "the object store has not passed the write probe yet",
+        "the object store has not passed the self-test yet",
         { reason: message },
         { retryAfterMs: 1000 },
       );

@@ -13,9 +13,9 @@ export { type CopyStoreOptions, copyStore } from "./copy/copy-store.ts";
 export { claimStore, readStoreIdentity, type StoreIdentity } from "./copy/store-identity.ts";
 export {
   createRepositoryStorage,
-  type ProbedRepositoryStorage,
   type RepositoryStorageDeps,
   type RepositoryStorageOptions,
+  type StoredRepositories,
 } from "./create-repository-storage.ts";
 export { type LeasePeers, ReadLeases, type Recall } from "./leases/read-leases.ts";
 export type { PoolIncarnation } from "./lfs/lfs-keys.ts";

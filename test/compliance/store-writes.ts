@@ -3,7 +3,7 @@ import { truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
-import { findObject, openObjectStore, probeStore } from "../../src/objectstore/index.ts";
+import { findObject, openObjectStore, selfTestStore } from "../../src/objectstore/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { tempDir } from "../support/base/temp-dir.ts";
 
@@ -13,7 +13,7 @@ const deps = { clock: systemClock, random: systemRandom, metrics: noMetrics };
 export async function writeInEveryWay(url: string): Promise<readonly string[]> {
   await using dir = await tempDir();
   await using store = await openObjectStore(url, deps);
-  expect(await probeStore({ ...deps, store }, { probeTimeoutMs: 60_000 }, neverAborted)).toEqual({ state: "proven", message: "" });
+  expect(await selfTestStore({ ...deps, store }, { selfTestTimeoutMs: 60_000 }, neverAborted)).toEqual({ state: "proven", message: "" });
   const sizes = { file: 5, parts: 64 * 1024 ** 2 + 1, signed: 5, copy: 5 };
   for (const key of ["file", "parts"] as const) {
     const file = join(dir.path, key);

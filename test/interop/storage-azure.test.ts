@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 import { ContainerSASPermissions } from "@azure/storage-blob";
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 import { neverAborted, packageRoot, systemClock, systemRandom } from "../../src/base/index.ts";
-import { openObjectStore, probeStore } from "../../src/objectstore/index.ts";
+import { openObjectStore, selfTestStore } from "../../src/objectstore/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { objectStoreCompliance } from "../compliance/object-store.ts";
 import { runStoreScenario } from "../compliance/store-scenario.ts";
@@ -81,7 +81,7 @@ describe.skipIf(missing !== undefined && !required)("Azurite", () => {
     await using writer = await bySas("rcwdl");
     expect(writer.direct).toBeUndefined();
     expect(writer.description).not.toContain("sig=");
-    expect(await probeStore({ ...deps, store: writer }, { probeTimeoutMs: 60_000 }, neverAborted)).toMatchObject({ state: "proven" });
+    expect(await selfTestStore({ ...deps, store: writer }, { selfTestTimeoutMs: 60_000 }, neverAborted)).toMatchObject({ state: "proven" });
     await using reader = await bySas("rl");
     expect(await reader.createIfAbsent("b", Buffer.from("x"), neverAborted)).toMatchObject({
       refused: true,

@@ -6,7 +6,7 @@ import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { openSink } from "../../src/backup/index.ts";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
-import { openObjectStore, probeStore } from "../../src/objectstore/index.ts";
+import { openObjectStore, selfTestStore } from "../../src/objectstore/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { objectStoreCompliance } from "../compliance/object-store.ts";
 import { tempDir } from "../support/base/temp-dir.ts";
@@ -54,7 +54,7 @@ describe.skipIf(missing !== undefined)("Ceph's S3 server", () => {
 
   test("is proven for writes", async () => {
     await using store = await openObjectStore(gateway.url, deps);
-    expect(await probeStore({ store, ...deps }, { probeTimeoutMs: 60_000 }, neverAborted)).toEqual({ state: "proven", message: "" });
+    expect(await selfTestStore({ store, ...deps }, { selfTestTimeoutMs: 60_000 }, neverAborted)).toEqual({ state: "proven", message: "" });
   });
 
   test("refuses a signed upload of another size, with another key, or without its condition", async () => {

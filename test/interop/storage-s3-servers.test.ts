@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import * as sdk from "@aws-sdk/client-s3";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
-import { openObjectStore, probeStore } from "../../src/objectstore/index.ts";
+import { openObjectStore, selfTestStore } from "../../src/objectstore/index.ts";
 import { removeStaleUploads } from "../../src/objectstore/s3/stale-uploads.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { objectStoreCompliance } from "../compliance/object-store.ts";
@@ -78,8 +78,8 @@ describe.skipIf(minio.missing !== undefined && !minio.required)("MinIO with a KM
     ["@gitaly-test-", "@absent-", "bucket does not exist"],
     [":test-secret-key", ":wrong", "does not accept this node's secret key"],
     ["?", "?kmsKeyId=absent&", "cannot use the KMS key"],
-  ])("the probe explains a URL in which %s is %s", async (right, wrong, explanation) => {
+  ])("the self-test explains a URL in which %s is %s", async (right, wrong, explanation) => {
     await using store = await openObjectStore((await server.createBucket()).replace(right, wrong), deps, { maxAttempts: 1 });
-    expect((await probeStore({ ...deps, store }, { probeTimeoutMs: 60_000 }, neverAborted)).message).toContain(explanation);
+    expect((await selfTestStore({ ...deps, store }, { selfTestTimeoutMs: 60_000 }, neverAborted)).message).toContain(explanation);
   });
 });

@@ -1,7 +1,7 @@
 import { CodedError, errnoOf, neverAborted, type Random, randomHex, startDeadline } from "../../base/index.ts";
 import { migrate } from "../migrate.ts";
 import { beginFullPass, forgetCoverage, saveFullPass } from "./coverage.ts";
-import { endMark, type Holder, readMark, renewMark, takeMark } from "./mark.ts";
+import { type Holder, readLease, releaseLease, renewLease, stealLease } from "./lease.ts";
 import { type ReconcileCounts, type ReconcileDeps, reconcile } from "./reconcile.ts";
 import { hasTables } from "./rows.ts";
 
@@ -32,17 +32,17 @@ export async function rebuild(
   const { database } = deps;
   if (!dryRun) await migrate(database, signal);
   const tables = !dryRun || (await hasTables(database, signal));
-  const mark = tables ? await readMark(database, signal) : undefined;
-  if (mark && mark.clusterId !== clusterId && !takeOver) {
+  const lease = tables ? await readLease(database, signal) : undefined;
+  if (lease && lease.clusterId !== clusterId && !takeOver) {
     throw new CodedError("cluster_mismatch", "the catalog belongs to another cluster; --take-over assigns it to this one", {
       store: clusterId,
-      database: mark.clusterId,
+      database: lease.clusterId,
     });
   }
   const options = { thorough: true, dryRun, hasTables: tables };
   if (dryRun) return await reconcile(options, deps, signal).catch(explainOlderSchema);
   const by: Holder = { clusterId, holder: `rebuild ${randomHex(deps.random, 8)}`, leaseMs };
-  await takeMark(database, by, signal);
+  await stealLease(database, by, signal);
   let whole = false;
   try {
     // If the rebuild is interrupted, the nodes finish it with a full pass.
@@ -55,7 +55,7 @@ export async function rebuild(
   } finally {
     // The lease ends after an abort, too. Otherwise nodes would wait for it to expire.
     using deadline = startDeadline(deps.clock, endTimeoutMs, neverAborted);
-    await endMark(database, by.holder, whole, deadline.signal).catch((error) =>
+    await releaseLease(database, by.holder, whole, deadline.signal).catch((error) =>
       deps.logger.warn("cannot release the lease of a catalog rebuild", { error }),
     );
   }
@@ -70,6 +70,6 @@ function explainOlderSchema(cause: unknown): never {
 
 /** Ignores whether the lease was lost: a process that has taken over writes the same rows. */
 async function page(by: Holder, { database, onPage }: ReconcileDeps, counts: ReconcileCounts, signal: AbortSignal): Promise<void> {
-  await renewMark(database, by, signal);
+  await renewLease(database, by, signal);
   await onPage?.(counts);
 }

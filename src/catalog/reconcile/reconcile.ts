@@ -71,7 +71,7 @@ export interface ReconcileDeps {
 }
 
 // If a row still needs repair after this many rounds, a concurrent comparison is writing it, with the same data.
-const maxSettleRounds = 5;
+const maxRecheckRounds = 5;
 
 /**
  * Compares the catalog with the object store page by page and repairs the catalog. Safe to run beside writing nodes and
@@ -239,12 +239,12 @@ class Reconciliation {
     const written = dryRun ? undefined : await writeRepairs(this.#deps.database, repairs, signal);
     for (const { kind, row } of repairs) this.#counts[!written || written.has(row.path) ? kind : "overtaken"]++;
     if (written)
-      await this.#settle(new Set(repairs.filter((one) => written.has(one.row.path) && goesBack(one)).map(({ row }) => row.path)), signal);
+      await this.#recheck(new Set(repairs.filter((one) => written.has(one.row.path) && goesBack(one)).map(({ row }) => row.path)), signal);
   }
 
   /** A row whose generation a repair lowers has refused valid writes until then. Compares it again to restore them. */
-  async #settle(paths: ReadonlySet<string>, signal: AbortSignal): Promise<void> {
-    for (let round = 0, left = [...paths]; left.length > 0 && round < maxSettleRounds; round++) {
+  async #recheck(paths: ReadonlySet<string>, signal: AbortSignal): Promise<void> {
+    for (let round = 0, left = [...paths]; left.length > 0 && round < maxRecheckRounds; round++) {
       const rows = await rowsOf(this.#deps.database, left, signal);
       const repairs = await this.#compared(rows, true, signal);
       left = repairs.map(({ row }) => row.path);

@@ -3,7 +3,7 @@ import type { LoadBalancer } from "../../db/index.ts";
 import type { Counter, Metrics } from "../../observability/index.ts";
 import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import { beginFullPass, coverChanges, forgetCoverage, readCoverage, saveFullPass } from "./coverage.ts";
-import { claimMark, endMark, type Holder, type ReconcileMark, readMark, renewMark } from "./mark.ts";
+import { type Holder, type ReconcileLease, readLease, releaseLease, renewLease, tryAcquireLease } from "./lease.ts";
 import { type ReconcileCounts, type ReconcileOptions, reconcile } from "./reconcile.ts";
 import type { ChangeSource, RepositorySource } from "./repository-source.ts";
 
@@ -136,21 +136,21 @@ export class Reconciler implements AsyncDisposable {
   async compareIfDue(signal: AbortSignal): Promise<void> {
     const { database, clock } = this.#deps;
     const { clusterId, node, leaseMs } = this.#options;
-    const mark = await readMark(database, signal);
-    const isForeign = mark !== undefined && mark.clusterId !== clusterId;
+    const lease = await readLease(database, signal);
+    const isForeign = lease !== undefined && lease.clusterId !== clusterId;
     this.#deps.onOwner?.(isForeign);
     if (isForeign && !this.#isForeign) {
-      const fields = { theirs: mark.clusterId, ours: clusterId };
+      const fields = { theirs: lease.clusterId, ours: clusterId };
       this.#deps.logger.warn("the catalog belongs to another cluster and is not compared; see gitaly catalog rebuild", fields);
     }
     this.#isForeign = isForeign;
     if (isForeign) return;
     if (!this.#deps.changes.areComplete()) await forgetCoverage(database, signal);
     const nowMs = clock.monotonic();
-    if (mark?.finishedAgeMs !== undefined) this.#finishedAtMs = nowMs - mark.finishedAgeMs;
-    if (mark && !isDue(mark, this.#options, nowMs - this.#requestedAtMs)) return;
+    if (lease?.finishedAgeMs !== undefined) this.#finishedAtMs = nowMs - lease.finishedAgeMs;
+    if (lease && !isDue(lease, this.#options, nowMs - this.#requestedAtMs)) return;
     const by: Holder = { clusterId, holder: node, leaseMs };
-    if (await claimMark(database, by, signal)) await this.#compare(by, mark?.finishedAgeMs === undefined || mark.empty, signal);
+    if (await tryAcquireLease(database, by, signal)) await this.#compare(by, lease?.finishedAgeMs === undefined || lease.empty, signal);
   }
 
   async #compare(by: Holder, atOnce: boolean, signal: AbortSignal): Promise<void> {
@@ -160,7 +160,7 @@ export class Reconciler implements AsyncDisposable {
     let whole = false;
     const onPage = async (sofar: ReconcileCounts) => {
       counts = sofar;
-      if (!(await renewMark(database, by, signal))) throw new CodedError("conflict", "another process is reconciling the catalog");
+      if (!(await renewLease(database, by, signal))) throw new CodedError("conflict", "another process is reconciling the catalog");
     };
     const pace = atOnce ? {} : { concurrency, maxPerSecond };
     try {
@@ -176,7 +176,7 @@ export class Reconciler implements AsyncDisposable {
       for (const { result, count } of differences) this.#repairs.add(count, { result });
       if (differences.length > 0) logger.info("the catalog differed from the object store", { ...counts, whole });
       using deadline = startDeadline(clock, endTimeoutMs, neverAborted);
-      await endMark(database, by.holder, whole, deadline.signal).catch((error) =>
+      await releaseLease(database, by.holder, whole, deadline.signal).catch((error) =>
         logger.debug("cannot release the reconciliation lease", { error }),
       );
     }
@@ -197,14 +197,14 @@ export class Reconciler implements AsyncDisposable {
 
 /** Whether a comparison is due. `askedAgeMs`: time since the last request to compare. */
 export function isDue(
-  mark: ReconcileMark,
+  lease: ReconcileLease,
   { intervalMs, lookIntervalMs }: Pick<ReconcilerOptions, "intervalMs" | "lookIntervalMs">,
   askedAgeMs: number,
 ): boolean {
-  if (mark.held) return false;
-  if (mark.unfinished || mark.finishedAgeMs === undefined || mark.finishedAgeMs >= intervalMs) return true;
+  if (lease.held) return false;
+  if (lease.unfinished || lease.finishedAgeMs === undefined || lease.finishedAgeMs >= intervalMs) return true;
   // The rows may have been lost. If there really is no repository, the comparison is cheap.
-  if (mark.empty && mark.finishedAgeMs >= lookIntervalMs) return true;
+  if (lease.empty && lease.finishedAgeMs >= lookIntervalMs) return true;
   // The completed comparison started before the request, so it may have missed changes.
-  return mark.startedAgeMs > askedAgeMs;
+  return lease.startedAgeMs > askedAgeMs;
 }

@@ -1,11 +1,11 @@
 import { Backoff, type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { claimStore, type ProbedRepositoryStorage, readClusterId, readStoreIdentity, type StoreIdentity } from "../../storage/index.ts";
+import { claimStore, readClusterId, readStoreIdentity, type StoredRepositories, type StoreIdentity } from "../../storage/index.ts";
 
 interface VerifyStoreDeps {
   readonly store: ObjectStore;
-  readonly storage: ProbedRepositoryStorage;
+  readonly storage: StoredRepositories;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -24,7 +24,7 @@ interface VerifyStoreDeps {
 export async function verifyStore(deps: VerifyStoreDeps, signal: AbortSignal): Promise<StoreIdentity> {
   const backoff = new Backoff({ firstMs: 200, maxMs: 5000 }, deps);
   for (;;) {
-    const health = await deps.storage.probe(signal);
+    const health = await deps.storage.selfTest(signal);
     if (health.state === "broken")
       throw new CodedError("failed_precondition", "the object store is not fit to hold repositories", { answer: health.message });
     if (deps.namedByMember && health.state !== "proven") await checkCredentials(deps, signal);

@@ -53,7 +53,7 @@ export class InboundTest {
     const tests = await Promise.all(candidates.map(({ endpoints }) => this.#dialBack(peer, endpoints, signal)));
     const index = tests.findIndex((results) => results && isReached(results) && failuresOf(results).length < failuresOf(before).length);
     const found = candidates[index];
-    // A test with another peer may have settled the address meanwhile.
+    // A test with another peer may have decided the address meanwhile.
     if (!found || this.#isVerified || current !== own.current) return undefined;
     found.advertise();
     const { grpcAddress: grpc, gossipAddress: gossip } = found.endpoints;

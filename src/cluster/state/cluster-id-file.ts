@@ -7,7 +7,7 @@ import type { StoreIdentity } from "../../storage/index.ts";
  * Writes the cluster's id into a data directory. A joiner that gets a path from a member finds out by this file whether the path names the
  * same directory on its own host.
  */
-export function markDataDir(dataDir: string, clusterId: string): void {
+export function recordClusterId(dataDir: string, clusterId: string): void {
   writeFileAtomic(join(dataDir, "cluster-id"), `${clusterId}\n`);
 }
 
@@ -22,7 +22,7 @@ export function checkNotMovedFrom(dataDir: string, clusterId: string): void {
 }
 
 /**
- * Remembers that the node now serves a copy of the store that it served before. Call it before `markDataDir`. Errors: those of
+ * Remembers that the node now serves a copy of the store that it served before. Call it before `recordClusterId`. Errors: those of
  * `checkNotMovedFrom`.
  */
 export function followMove(dataDir: string, { clusterId, originId, sourceId }: StoreIdentity): void {
@@ -34,7 +34,7 @@ export function followMove(dataDir: string, { clusterId, originId, sourceId }: S
 }
 
 /** Whether a node with this data directory has served a cluster before. */
-export function isMarked(dataDir: string): boolean {
+export function hasClusterId(dataDir: string): boolean {
   return readFileIfExists(join(dataDir, "cluster-id")) !== undefined;
 }
 

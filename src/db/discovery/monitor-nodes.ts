@@ -24,9 +24,9 @@ const absent: ReadonlySet<string> = new Set(["unknown", "init", "wait_standby", 
  */
 export function serversOfNodes(nodes: readonly MonitorNode[]): DiscoveredServer[] {
   return nodes.flatMap(({ name, host, port, goalState, reportedState, health }) => {
-    const settled = goalState === reportedState;
-    if (settled && absent.has(goalState)) return [];
-    const role = settled ? roleOf(goalState, health) : undefined;
+    const isStable = goalState === reportedState;
+    if (isStable && absent.has(goalState)) return [];
+    const role = isStable ? roleOf(goalState, health) : undefined;
     return [{ host, port, name, ...(role ? { role } : {}) }];
   });
 }
@@ -40,10 +40,7 @@ function roleOf(state: string, health: number): DiscoveredServer["role"] {
 const maxPayloadChars = 8000;
 
 /** Whether a notification reports that a node of this group has reached its assigned state or that its health has changed. */
-export function isSettledChange(
-  payload: string,
-  { formation, groupId }: { readonly formation: string; readonly groupId: number },
-): boolean {
+export function isStableChange(payload: string, { formation, groupId }: { readonly formation: string; readonly groupId: number }): boolean {
   if (payload.length > maxPayloadChars) return false;
   try {
     const message = JSON.parse(payload) as Record<string, unknown> | null;

@@ -2,7 +2,7 @@ import { Socket } from "node:net";
 import pg from "pg";
 import { abortable, type Clock, CodedError, type Random, standardPostgresUrl, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { isSettledChange, type MonitorNode, serversOfNodes } from "./monitor-nodes.ts";
+import { isStableChange, type MonitorNode, serversOfNodes } from "./monitor-nodes.ts";
 import { waitAfterFailureMs } from "./pace.ts";
 import type { DiscoveryAnswer, DiscoverySource } from "./source.ts";
 
@@ -94,7 +94,7 @@ export class PgAutoFailoverSource implements DiscoverySource {
     const { client } = connection;
     const ended = new Promise<void>((resolve) => client.once("end", () => resolve()));
     client.on("notification", ({ channel, payload = "" }) => {
-      if (channel === "state" && isSettledChange(payload, this.#options)) onChange();
+      if (channel === "state" && isStableChange(payload, this.#options)) onChange();
     });
     await abortable(client.connect(), signal);
     await abortable(client.query("LISTEN state"), signal);

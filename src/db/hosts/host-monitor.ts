@@ -204,13 +204,13 @@ export class HostMonitor implements AsyncDisposable {
       asked.map(async (server) => {
         await this.#ask(server, patienceMs, signal);
         if (open) inTime.push(server);
-        else this.#settle([server]);
+        else this.#judge([server]);
       }),
     );
     using patience = startDeadline(clock, Math.min(patienceMs, this.#options.probeTimeoutMs + minGapMs));
     await abortable(all, patience.signal).catch(() => {});
     open = false;
-    this.#settle(inTime);
+    this.#judge(inTime);
     // Callers of the first round also wait for servers that connect slowly.
     if (patienceMs > this.#options.probeTimeoutMs) await all;
   }
@@ -251,7 +251,7 @@ export class HostMonitor implements AsyncDisposable {
     this.wake();
   }
 
-  #settle(asked: readonly Server[]): void {
+  #judge(asked: readonly Server[]): void {
     if (this.#stop.signal.aborted) return;
     const present = asked.filter((server) => this.#servers.get(server.name) === server);
     this.#topologyNow();

@@ -46,7 +46,7 @@ export class Pins {
    * Waits in the background, for half the time that callers wait for the connection which the client holds meanwhile. Disposing the result
    * ends the wait or releases the permit.
    */
-  acquireLater(onSettled: (isGranted: boolean) => void): Disposable {
+  acquireLater(onResult: (isGranted: boolean) => void): Disposable {
     const disposed = new AbortController();
     const deadline = startDeadline(this.#deps.clock, this.#waitMs / 2, disposed.signal);
     const acquiring = this.#permits.acquire(deadline.signal).catch(() => undefined);
@@ -54,7 +54,7 @@ export class Pins {
       deadline[Symbol.dispose]();
       if (disposed.signal.aborted) return;
       if (!permit) this.#deps.logger.warn("too many clients are pinned; one of them lost its connection", { limit: this.#limit });
-      onSettled(permit !== undefined);
+      onResult(permit !== undefined);
     });
     return {
       [Symbol.dispose]: () => {

@@ -86,11 +86,11 @@ export class WritePositions {
     this.#open = undefined;
     const { committedLsn, ...position } = await this.#queryPrimary();
     // Other sessions' unflushed WAL dies with the primary, so no replica would ever reach the end.
-    if (batch) this.#settle(batch, { ...position, lsn: committedLsn ?? position.lsn });
+    if (batch) this.#locate(batch, { ...position, lsn: committedLsn ?? position.lsn });
     return position;
   }
 
-  #settle(batch: WriteBatch, position: Position): void {
+  #locate(batch: WriteBatch, position: Position): void {
     if (position.systemId !== "") {
       this.#failures = 0;
       batch.locate(position);

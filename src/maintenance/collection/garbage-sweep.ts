@@ -22,7 +22,7 @@ interface DueMarks {
   update(
     poolId: string,
     marks: readonly PoolMark[],
-    collection: { readonly isSettled: boolean; readonly startedAtMs: number },
+    collection: { readonly isClean: boolean; readonly startedAtMs: number },
     signal: AbortSignal,
   ): Promise<void>;
   dueShards(intervalMs: number, signal: AbortSignal): Promise<readonly Shard[]>;
@@ -34,7 +34,7 @@ interface SweptPool {
   readonly deleted: number;
   readonly deletedBytes: number;
   readonly unaccounted: number;
-  readonly isSettled: boolean;
+  readonly isClean: boolean;
   readonly lacksChecksums: boolean;
 }
 
@@ -187,19 +187,19 @@ export class GarbageSweep {
       const storeTime = await this.#despiteOutage(() => marks.storeTime(signal), signal);
       const visit = async (poolId: string) => {
         const startedAtMs = storeTime();
-        const isSettled = await this.#collect(poolId, storeTime, sweep, signal);
-        await this.#despiteOutage(() => marks.update(poolId, sweep.marked.get(poolId) ?? [], { isSettled, startedAtMs }, signal), signal);
+        const isClean = await this.#collect(poolId, storeTime, sweep, signal);
+        await this.#despiteOutage(() => marks.update(poolId, sweep.marked.get(poolId) ?? [], { isClean, startedAtMs }, signal), signal);
       };
       const results = await Promise.allSettled(poolIds.slice(at, at + concurrency).map(visit));
       for (const result of results) if (result.status === "rejected") throw result.reason;
     }
   }
 
-  /** Returns whether the pool is settled. One that fails or has unaccounted files is not, so each sweep reports it again. */
+  /** Returns whether the pool is clean. One that fails or has unaccounted files is not, so each sweep reports it again. */
   async #collect(poolId: string, storeTime: () => number, sweep: Sweep, signal: AbortSignal): Promise<boolean> {
     const { storage, clock, logger } = this.#deps;
     try {
-      const { deleted, deletedBytes, unaccounted, isSettled, lacksChecksums } = await storage.sweepPool(poolId, storeTime, signal);
+      const { deleted, deletedBytes, unaccounted, isClean, lacksChecksums } = await storage.sweepPool(poolId, storeTime, signal);
       this.#deletedFiles.add(deleted);
       this.#deletedBytes.add(deletedBytes);
       sweep.unaccounted += unaccounted;
@@ -207,7 +207,7 @@ export class GarbageSweep {
         logger.warn("files of no known repository were kept; run `gitaly repo fsck --all --repair`", { poolId, files: unaccounted });
       if (lacksChecksums) await storage.addChecksums(poolId, signal);
       sweep.collected++;
-      return isSettled;
+      return isClean;
     } catch (error) {
       signal.throwIfAborted();
       this.#failures.add();

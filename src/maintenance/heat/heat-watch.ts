@@ -23,7 +23,7 @@ const intervalMs = 2000;
 const validMs = 60_000;
 const renewIntervalMs = 20_000;
 /** Other nodes and clients need this time to follow a change. Until then, the samples do not reflect it. */
-const settleMs = 30_000;
+const cooldownMs = 30_000;
 const prepareTimeoutMs = 5 * 60_000;
 const maxHot = 16;
 const failureLog = { message: "the other nodes do not learn which repositories are hot" };
@@ -75,7 +75,7 @@ export class HeatWatch {
       const reads = averages.get(path) ?? 0;
       const known = this.#hot.get(path);
       if (!known && (reads <= this.#options.hotReads || this.#hot.size >= maxHot)) continue;
-      if (known && (known.published !== known.replicas || nowMs - known.changedMs < settleMs)) continue;
+      if (known && (known.published !== known.replicas || nowMs - known.changedMs < cooldownMs)) continue;
       const owners = ownersOf(path);
       const before = known?.replicas ?? 0;
       const replicas = owners ? wantedReplicas(before, { reads, allReads, ...owners }, this.#options) : 0;

@@ -3,7 +3,7 @@ import { join } from "node:path";
 /** Holds files that are being written; no key can name it, since segments do not start with a dot. */
 export const tempDirName = ".tmp";
 
-export const fanOutMark = "+";
+export const fanOutSuffix = "+";
 
 /** Whether a key's last segment is 14 hex digits, like a generation's slot. */
 export function isSlotLike(key: string): boolean {
@@ -12,7 +12,7 @@ export function isSlotLike(key: string): boolean {
 
 /** The relative path of a slot-like key's file. */
 export function fannedOutKey(key: string): string {
-  return `${key.slice(0, -4)}${fanOutMark}/${key.slice(-4, -2)}${fanOutMark}/${key.slice(-2)}`;
+  return `${key.slice(0, -4)}${fanOutSuffix}/${key.slice(-4, -2)}${fanOutSuffix}/${key.slice(-2)}`;
 }
 
 /**
@@ -36,6 +36,6 @@ export function readDirEntry(name: string, isDirectory: boolean, atRoot: boolean
   // The root of a volume has the file system's own directory, which only root may read.
   if (atRoot && (name === tempDirName || name === "lost+found")) return undefined;
   if (!isDirectory) return { keyPart: name, name, kind: "object" };
-  if (name.endsWith(fanOutMark)) return { keyPart: name.slice(0, -1), name, kind: "fanOut" };
+  if (name.endsWith(fanOutSuffix)) return { keyPart: name.slice(0, -1), name, kind: "fanOut" };
   return { keyPart: `${name}/`, name, kind: "directory" };
 }

@@ -14,7 +14,7 @@ const maxFileBytes = 16 * 1024 * 1024;
 /** How often the file is checked for changes. */
 const recheckMs = 1000;
 /** File timestamps have a granularity of up to two seconds, so a second change within that time may go unnoticed. */
-const settledMs = 2500;
+const stableAfterMs = 2500;
 /** A bcrypt cost above 16 takes several seconds per password. */
 const linePattern = /^([^:\p{Cc}]{1,255}):(\$2[aby]\$(?:0[4-9]|1[0-6])\$[./A-Za-z0-9]{53})(?::.*)?$/u;
 
@@ -50,7 +50,7 @@ export class PasswordFile {
   readonly #deps: { readonly clock: Clock; readonly logger: Logger };
   #list: PasswordList = { hashes: new Map(), badLines: [] };
   #stamp = "";
-  #isSettled = false;
+  #isStable = false;
   #checkedAtMs = Number.NEGATIVE_INFINITY;
   #reloading: Promise<void> | undefined;
 
@@ -86,10 +86,10 @@ export class PasswordFile {
     const stats = await stat(this.#path, { bigint: true }).catch(() => undefined);
     const stamp = stats === undefined ? "" : [stats.dev, stats.ino, stats.size, stats.mtimeNs, stats.ctimeNs].join(":");
     const isSame = stats !== undefined && stamp === this.#stamp;
-    if (isSame && this.#isSettled) return;
+    if (isSame && this.#isStable) return;
     this.#list = await readPasswords(this.#path);
     this.#stamp = stamp;
-    this.#isSettled = stats !== undefined && clock.now() - Number(stats.ctimeMs) > settledMs;
+    this.#isStable = stats !== undefined && clock.now() - Number(stats.ctimeMs) > stableAfterMs;
     if (isSame) return;
     const { hashes, badLines } = this.#list;
     if (badLines.length > 0)

@@ -9,7 +9,7 @@ export interface NewestPin {
   readonly verify?: LeasedGeneration["verify"];
 }
 
-/** Pins a generation that this node's read lease proves to be the newest. Undefined if the store must be probed. */
+/** Pins a generation that this node's read lease proves to be the newest. Undefined if it must be looked up in the store. */
 export async function acquireLeased(
   leased: LeasedGeneration | undefined,
   cache: Pick<RepositoryCache, "acquireGeneration">,
@@ -18,7 +18,7 @@ export async function acquireLeased(
   try {
     return leased && { pin: await cache.acquireGeneration(leased.generation, signal), verify: leased.verify };
   } catch (error) {
-    // The generation was superseded while its refs were read, or the store has lost them. A probe tells which.
+    // The generation was superseded while its refs were read, or the store has lost them. A lookup tells which.
     if (!CodedError.is(error, "artifact_missing")) throw error;
     return undefined;
   }

@@ -81,7 +81,7 @@ export class DiskRepository {
     );
     if (!objects || !refs) return await this.#explainMissing();
     // If the repository was replaced, a `cat-file` process that reads the old directory must not be used.
-    const young = [alternates, shallow].some((stamp) => stamp?.settled === false) ? ` ${scan.nowMs}` : "";
+    const young = [alternates, shallow].some((stamp) => stamp?.isStable === false) ? ` ${scan.nowMs}` : "";
     return {
       gitDir: this.gitDir,
       objectDir: join(this.gitDir, "objects"),

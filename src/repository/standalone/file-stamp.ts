@@ -9,11 +9,11 @@ const timestampGranularityMs = 2500;
 export class FileStamp {
   readonly #stats: BigIntStats;
   /** False if the file changed so recently that `stat` may not show the next change. */
-  readonly settled: boolean;
+  readonly isStable: boolean;
 
   constructor(stats: BigIntStats, nowMs: number) {
     this.#stats = stats;
-    this.settled = nowMs - Math.max(Number(stats.mtimeNs / 1_000_000n), Number(stats.ctimeNs / 1_000_000n)) > timestampGranularityMs;
+    this.isStable = nowMs - Math.max(Number(stats.mtimeNs / 1_000_000n), Number(stats.ctimeNs / 1_000_000n)) > timestampGranularityMs;
   }
 
   get kind(): "file" | "directory" | "link" | "other" {
@@ -33,7 +33,7 @@ export class FileStamp {
 
   /** Whether the file has certainly not changed since `before`. */
   isUnchangedSince(before: FileStamp | undefined): boolean {
-    if (!before?.settled) return false;
+    if (!before?.isStable) return false;
     const [old, now] = [before.#stats, this.#stats];
     return (
       old.ino === now.ino && old.mtimeNs === now.mtimeNs && old.ctimeNs === now.ctimeNs && old.size === now.size && old.dev === now.dev

@@ -146,7 +146,7 @@ export class ClusteredPresence implements NodePresence {
   }
 
   async leave(signal: AbortSignal): Promise<void> {
-    // Members that see this node leave look for the marks at once.
+    // Members that see this node leave look for its lease flags at once.
     await this.leases.release();
     await this.#cluster.gossip.membership.leave(signal);
   }

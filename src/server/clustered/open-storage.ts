@@ -10,13 +10,13 @@ import {
   copyHolders,
   endLeasesOfGoneMembers,
   followMove,
-  isMarked,
+  hasClusterId,
   leasePeers,
-  markDataDir,
   openClusterStore,
   type PeerCredentials,
   type QueryPeersDeps,
   RecallClients,
+  recordClusterId,
   StoreWatch,
   verifyStore,
 } from "../../cluster/index.ts";
@@ -28,8 +28,8 @@ import {
   ChangeTracker,
   createRepositoryStorage,
   type Generation,
-  type ProbedRepositoryStorage,
   ReadLeases,
+  type StoredRepositories,
   type StoreIdentity,
   trackedStore,
 } from "../../storage/index.ts";
@@ -58,7 +58,7 @@ export interface OpenStorageDeps {
 export interface OpenedStorage extends Pick<StoreIdentity, "clusterId" | "originId"> {
   readonly store: ObjectStore;
   readonly storeWatch: StoreWatch;
-  readonly storage: ProbedRepositoryStorage;
+  readonly storage: StoredRepositories;
   readonly leases: ReadLeases;
   readonly cache: RepositoryCache;
   readonly cacheDir: string;
@@ -66,7 +66,7 @@ export interface OpenedStorage extends Pick<StoreIdentity, "clusterId" | "origin
 }
 
 /**
- * Opens the cluster's object store, however long that takes, marks the data directory with the cluster's id, and opens the cache.
+ * Opens the cluster's object store, however long that takes, records the cluster's id in the data directory, and opens the cache.
  * Errors: `cluster_mismatch`, `failed_precondition`, `bad_config`, the signal's reason.
  */
 export async function openStorage(config: Config, parts: NodeParts, deps: OpenStorageDeps, signal: AbortSignal): Promise<OpenedStorage> {
@@ -74,7 +74,7 @@ export async function openStorage(config: Config, parts: NodeParts, deps: OpenSt
   const { location, credentials, calls, recordFormat, events } = deps;
   const onWaiting = status.waitFor;
   onWaiting("the object store");
-  const storeOptions = { servedBefore: isMarked(dataDir), publicEndpoint: config.objectStorage.publicUrl };
+  const storeOptions = { servedBefore: hasClusterId(dataDir), publicEndpoint: config.objectStorage.publicUrl };
   const storeDeps = { clock, random, logger, metrics, tracer, tasks, openStore, onWaiting };
   const opened = closing.use("object store", await openClusterStore(location.storeUrl, storeOptions, storeDeps, signal), disposeAsync);
   const changes = closing.use("change marks", new ChangeTracker({ clock, random, logger, tasks, store: opened }), disposeAsync);
@@ -109,7 +109,7 @@ export async function openStorage(config: Config, parts: NodeParts, deps: OpenSt
   checkClusterId(clusterId, location.clusterId);
   signal.throwIfAborted();
   followMove(dataDir, identity);
-  markDataDir(dataDir, clusterId);
+  recordClusterId(dataDir, clusterId);
   const probe = async (maxAgeMs: number, limited: AbortSignal) => await store.probe?.(maxAgeMs, limited);
   const storeWatch = new StoreWatch({ clock, random, logger, tasks, probe });
 

@@ -15,7 +15,7 @@ import {
 import type { Config } from "../../config/index.ts";
 import { ExpirySweep, GarbageSweep } from "../../maintenance/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
-import { changeMarkFormat, type ProbedRepositoryStorage, readClusterId, SweepMarks } from "../../storage/index.ts";
+import { changeMarkFormat, readClusterId, type StoredRepositories, SweepMarks } from "../../storage/index.ts";
 import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import type { NodeDatabase } from "../database/open-database.ts";
 import { reconcileCatalog } from "../database/reconcile-catalog.ts";
@@ -26,10 +26,10 @@ import type { OpenedStorage } from "./open-storage.ts";
 
 interface MaintainStoreDeps extends TaskDeps {
   readonly store: ObjectStore;
-  readonly storage: ProbedRepositoryStorage;
+  readonly storage: StoredRepositories;
 }
 
-const probeEveryMs = 30_000;
+const selfTestEveryMs = 30_000;
 const sweepEveryMs = 24 * 3_600_000;
 const sweepRetry = { firstMs: 60_000, maxMs: 3_600_000 };
 
@@ -159,7 +159,7 @@ function expirySweep(config: Config, parts: NodeParts, { catalog, served }: Clus
 export function storeMaintenanceTasks(deps: MaintainStoreDeps): readonly PeriodicTask[] {
   const { store, storage, logger } = deps;
   const retest = async (signal: AbortSignal) => {
-    if (storage.health.state !== "proven" && (await storage.probe(signal)).state === "proven")
+    if (storage.health.state !== "proven" && (await storage.selfTest(signal)).state === "proven")
       logger.info("the object store accepts writes again");
     // Without a request, the status of an idle node would show a stale failure forever.
     if (store.lastError) await readClusterId(store, signal).catch(() => {});
@@ -170,7 +170,7 @@ export function storeMaintenanceTasks(deps: MaintainStoreDeps): readonly Periodi
   };
   const failureLog = { message: "object store housekeeping failed" };
   return [
-    new PeriodicTask({ name: "store_recovery", intervalMs: probeEveryMs, firstDelayMs: 0, jitter: 0.5, work: retest, failureLog }, deps),
+    new PeriodicTask({ name: "store_recovery", intervalMs: selfTestEveryMs, firstDelayMs: 0, jitter: 0.5, work: retest, failureLog }, deps),
     new PeriodicTask(
       { name: "stale_uploads", intervalMs: sweepEveryMs, firstDelayMs: 0, jitter: 0, retry: sweepRetry, work: sweep, failureLog },
       deps,

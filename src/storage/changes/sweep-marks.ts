@@ -1,20 +1,20 @@
 import { inBatches, listAll, readStoreTime } from "../../objectstore/index.ts";
 import type { ArtifactDeps } from "../artifacts/artifacts.ts";
-import { passMarksPrefix } from "../records/keys.ts";
+import { checkpointsPrefix } from "../records/keys.ts";
 import { type ChangeMark, listChangeMarks, markLifeMs, writeChangeMark } from "./change-marks.ts";
 
 /** A part of the full pass: the pools whose ids start with the same two digits. */
 export interface Shard {
   readonly prefix: string;
-  /** The keys of its pass marks. */
+  /** The keys of its checkpoints. */
   readonly keys: readonly string[];
 }
 
 const shardCount = 256;
 /** The store's time is extrapolated for this long, so that a node's clock cannot drift far. */
 const storeTimeValidMs = 5 * 60_000;
-/** A pass mark whose timestamp is further from the time in its name was copied, or restored from a backup. */
-const maxPassMarkDelayMs = 10 * 60_000;
+/** A checkpoint whose timestamp is further from the time in its name was copied, or restored from a backup. */
+const maxCheckpointDelayMs = 10 * 60_000;
 
 /** The marks that tell a garbage sweep which pools are due. Errors: `store_unavailable`. */
 export class SweepMarks {
@@ -39,43 +39,43 @@ export class SweepMarks {
   }
 
   /**
-   * Deletes the marks that a collection has made obsolete, and leaves at least one unless the pool is settled. `marks` were listed before
+   * Deletes the marks that a collection has made obsolete, and leaves at least one unless the pool is clean. `marks` were listed before
    * the collection, which began at `startedAtMs` by the store's clock.
    */
   async update(
     poolId: string,
     marks: readonly ChangeMark[],
-    { isSettled, startedAtMs }: { readonly isSettled: boolean; readonly startedAtMs: number },
+    { isClean, startedAtMs }: { readonly isClean: boolean; readonly startedAtMs: number },
     signal: AbortSignal,
   ): Promise<void> {
-    if (!isSettled && marks.length === 0) return await writeChangeMark({ poolId }, this.#deps, signal);
+    if (!isClean && marks.length === 0) return await writeChangeMark({ poolId }, this.#deps, signal);
     // Concurrent collectors must agree on the mark that stays.
     const newestFirst = marks.toSorted((a, b) => b.writtenAtMs - a.writtenAtMs || (a.key < b.key ? -1 : 1));
-    const obsolete = newestFirst.slice(isSettled ? 0 : 1).filter(({ writtenAtMs }) => writtenAtMs + markLifeMs <= startedAtMs);
+    const obsolete = newestFirst.slice(isClean ? 0 : 1).filter(({ writtenAtMs }) => writtenAtMs + markLifeMs <= startedAtMs);
     await inBatches(obsolete, ({ key }) => this.#deps.store.delete(key, signal));
   }
 
   /** The shards that are due for a full pass. Each falls due once per interval, at its own offset, which spreads the work evenly. */
   async dueShards(intervalMs: number, signal: AbortSignal): Promise<readonly Shard[]> {
-    const passMarks = await listAll(this.#deps.store, passMarksPrefix, signal);
+    const checkpoints = await listAll(this.#deps.store, checkpointsPrefix, signal);
     const nowMs = (await this.storeTime(signal))();
     return Array.from({ length: shardCount }, (_, at) => at).flatMap((at) => {
       const prefix = at.toString(16).padStart(2, "0");
-      const keyPrefix = `${passMarksPrefix}${prefix}.`;
-      const own = passMarks.filter(({ key }) => key.startsWith(keyPrefix));
+      const keyPrefix = `${checkpointsPrefix}${prefix}.`;
+      const own = checkpoints.filter(({ key }) => key.startsWith(keyPrefix));
       const periodOf = (timeMs: number) => Math.floor(timeMs / intervalMs - at / shardCount);
       const isDone = own.some(({ key, lastModifiedMs }) => {
         const passedAtMs = Number(key.slice(keyPrefix.length));
-        return Math.abs(lastModifiedMs - passedAtMs) <= maxPassMarkDelayMs && periodOf(passedAtMs) === periodOf(nowMs);
+        return Math.abs(lastModifiedMs - passedAtMs) <= maxCheckpointDelayMs && periodOf(passedAtMs) === periodOf(nowMs);
       });
       return isDone ? [] : [{ prefix, keys: own.map(({ key }) => key) }];
     });
   }
 
-  /** Records that each pool of the shard is settled or has a change mark. */
+  /** Records that each pool of the shard is clean or has a change mark. */
   async finishShard({ prefix, keys }: Shard, signal: AbortSignal): Promise<void> {
     const { store } = this.#deps;
-    const key = `${passMarksPrefix}${prefix}.${Math.floor((await this.storeTime(signal))())}`;
+    const key = `${checkpointsPrefix}${prefix}.${Math.floor((await this.storeTime(signal))())}`;
     await store.put(key, new Uint8Array(), signal);
     await inBatches(
       keys.filter((old) => old !== key),
@@ -86,6 +86,6 @@ export class SweepMarks {
   /** Makes every shard due. */
   async resetFullPass(signal: AbortSignal): Promise<void> {
     const { store } = this.#deps;
-    await inBatches(await listAll(store, passMarksPrefix, signal), ({ key }) => store.delete(key, signal));
+    await inBatches(await listAll(store, checkpointsPrefix, signal), ({ key }) => store.delete(key, signal));
   }
 }

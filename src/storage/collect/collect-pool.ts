@@ -5,7 +5,7 @@ import { parseLfsKey } from "../lfs/lfs-keys.ts";
 import type { Generation } from "../records/generation.ts";
 import { checksumFormat } from "../records/generation-codec.ts";
 import { parseArtifactName } from "../records/keys.ts";
-import { markEnded, markerKeys, writeMarkers } from "../records/markers.ts";
+import { markerKeys, writeMarkers, writeTombstone } from "../records/markers.ts";
 import { writtenAtMs } from "../records/retained-names.ts";
 import { checkNotLost } from "./check-not-lost.ts";
 import { listPoolFiles, type PoolFiles } from "./pool-files.ts";
@@ -17,7 +17,7 @@ const maxUploadAgeMs = 7 * 24 * 3_600_000;
 /** The result of a run, and what it leaves to do. */
 export interface SweepResult extends CollectResult {
   /** Whether a later run has nothing to do unless the pool is written to: no garbage is waiting, and nothing is pending or will expire. */
-  readonly isSettled: boolean;
+  readonly isClean: boolean;
   /** Whether the newest record of a live repository has no checksum. */
   readonly lacksChecksums: boolean;
 }
@@ -35,7 +35,7 @@ interface UnneededFile extends ListedObject {
   readonly gcEpoch?: number | undefined;
 }
 
-const postponed: SweepResult = { deleted: 0, deletedBytes: 0, heldBack: 0, unaccounted: 0, isSettled: false, lacksChecksums: false };
+const postponed: SweepResult = { deleted: 0, deletedBytes: 0, heldBack: 0, unaccounted: 0, isClean: false, lacksChecksums: false };
 
 /**
  * Deletes what no repository of a pool needs. Runs may overlap, and one may stop or pause anywhere: an artifact is deleted only once
@@ -61,7 +61,7 @@ export class PoolCollector {
     const members = new PoolMembers(this.#poolId, files, this.#options, this.#deps);
     let unneeded: readonly UnneededFile[];
     do {
-      if (!(await members.readMarked(signal))) return postponed;
+      if (!(await members.readMarkers(signal))) return postponed;
       unneeded = this.#unneeded(files, members);
     } while (await members.readEnded(ownersOf(unneeded), signal));
     const filesWithAction = (action: Action) =>
@@ -77,7 +77,7 @@ export class PoolCollector {
       deletedBytes,
       heldBack: waiting.length,
       unaccounted: filesWithAction("report").length,
-      isSettled: deletable.length === unneeded.length && !changesWithTime(files, members, deletable),
+      isClean: deletable.length === unneeded.length && !changesWithTime(files, members, deletable),
       lacksChecksums: [...members.incarnations.values()].some((member) => member.state === "live" && member.format < checksumFormat),
     };
   }
@@ -93,11 +93,11 @@ export class PoolCollector {
     ];
   }
 
-  /** Replaces the markers of an ended incarnation with its end mark, and writes the missing markers of a present one. */
+  /** Replaces the markers of an ended incarnation with its tombstone, and writes the missing markers of a present one. */
   async #updateMarkers(member: Member, signal: AbortSignal): Promise<void> {
     const { store } = this.#deps;
     const incarnation = { ...member.marker, poolId: this.#poolId };
-    if (member.state === "ended" && member.keys.length > 0) await markEnded(store, incarnation, member.keys, signal);
+    if (member.state === "ended" && member.keys.length > 0) await writeTombstone(store, incarnation, member.keys, signal);
     if (!("path" in member)) return;
     const missing = markerKeys(incarnation, member.ancestors.length > 0).filter((key) => !member.keys.includes(key));
     await writeMarkers(store, missing, member.path, signal);

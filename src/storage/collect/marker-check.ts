@@ -8,8 +8,8 @@ import type { RetainedDeps } from "../records/retained-names.ts";
 import { RepositoryScan, type ScannedRepository } from "../scan/repository-scan.ts";
 
 /**
- * Backfills the markers of every repository in the store, once. Earlier versions wrote one marker for a fork, which may be lost, and no end
- * marks. So no collector may start before this has finished.
+ * Backfills the markers of every repository in the store, once. Earlier versions wrote one marker for a fork, which may be lost, and no
+ * tombstones. So no collector may start before this has finished.
  */
 export class MarkerCheck {
   readonly #deps: ArtifactDeps & RetainedDeps;

@@ -1,6 +1,6 @@
 import { CodedError, randomHex } from "../../base/index.ts";
 import { findObject, listAll } from "../../objectstore/index.ts";
-import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
+import { adoptOutcome, type ChangeDeps, type ChangeOptions, newTransaction } from "../commit/change-repository.ts";
 import { isExpired, removeRepository } from "../lifecycle/lifecycle.ts";
 import { damageError } from "../records/damage-error.ts";
 import { firstGeneration } from "../records/first-generation.ts";
@@ -10,13 +10,13 @@ import {
   artifactKey,
   decodeRepositoryPath,
   encodeRepositoryPath,
-  endMarksPrefix,
   forkMarkersPrefix,
   idByteCount,
   type MarkerParts,
   markersPrefix,
   parseMarkerName,
-  purgeMarksPrefix,
+  purgeTimesPrefix,
+  tombstonesPrefix,
 } from "../records/keys.ts";
 import { findMarker } from "../records/markers.ts";
 import { readRetained, restoreMarginMs } from "../records/retained-names.ts";
@@ -46,8 +46,8 @@ export interface CollectDeps extends ChangeDeps, LostRecordsDeps {
   readonly onRetained?: (path: string, names: ReadonlySet<string>) => void;
 }
 
-/** An incarnation and the keys of its markers. Without keys, it was found by its end mark. */
-interface Marked {
+/** An incarnation and the keys of its markers. Without keys, it was found by its tombstone. */
+interface FoundIncarnation {
   readonly marker: MarkerParts;
   readonly keys: readonly string[];
 }
@@ -65,10 +65,10 @@ type MemberState =
   /** There is no evidence for any other state. */
   | { readonly state: "unknown" };
 
-export type Member = Marked & MemberState;
+export type Member = FoundIncarnation & MemberState;
 
 /**
- * Determines which incarnations use a pool, and what they need. Markers and end marks only point to the records, which are authoritative.
+ * Determines which incarnations use a pool, and what they need. Markers and tombstones only point to the records, which are authoritative.
  */
 export class PoolMembers {
   /** By repository id. */
@@ -95,8 +95,8 @@ export class PoolMembers {
    * Reads the incarnations that have a marker, until no new one appears. Returns false, and stops, if one was begun so recently that its
    * first generation may still be written.
    */
-  async readMarked(signal: AbortSignal): Promise<boolean> {
-    if (this.#options.purgedPath !== undefined) await this.#readPurgeMarks(signal);
+  async readMarkers(signal: AbortSignal): Promise<boolean> {
+    if (this.#options.purgedPath !== undefined) await this.#readPurgeTimes(signal);
     for (;;) {
       const fresh = (await this.#listMarkers(signal)).filter(({ marker }) => !this.incarnations.has(marker.repoId));
       for (const { marker, keys, writtenAtMs } of fresh) {
@@ -110,14 +110,14 @@ export class PoolMembers {
   }
 
   /**
-   * Reads those of the incarnations that have an end mark. Returns whether one of them needs files after all: the store may have lost the
+   * Reads those of the incarnations that have a tombstone. Returns whether one of them needs files after all: the store may have lost the
    * record of its removal, or the retention may have been extended.
    */
   async readEnded(repoIds: ReadonlySet<string>, signal: AbortSignal): Promise<boolean> {
     let isAnyPresent = false;
     for (const repoId of repoIds) {
       if (this.incarnations.has(repoId)) continue;
-      const marker = await findMarker(this.#deps.store, endMarksPrefix(this.#poolId), repoId, signal);
+      const marker = await findMarker(this.#deps.store, tombstonesPrefix(this.#poolId), repoId, signal);
       const memberState = marker && (await this.#read({ marker, keys: [] }, false, signal));
       if (!marker || !memberState) continue;
       this.incarnations.set(repoId, { marker, keys: [], ...memberState });
@@ -127,15 +127,15 @@ export class PoolMembers {
   }
 
   /** Without them, two purged repositories that shared a pack would each retain it during the purge of the other. */
-  async #readPurgeMarks(signal: AbortSignal): Promise<void> {
-    const prefix = purgeMarksPrefix(this.#poolId);
+  async #readPurgeTimes(signal: AbortSignal): Promise<void> {
+    const prefix = purgeTimesPrefix(this.#poolId);
     for (const { key, lastModifiedMs } of await listAll(this.#deps.store, prefix, signal)) {
       this.#purgedAtMs.set(key.slice(prefix.length), lastModifiedMs);
     }
   }
 
-  async #listMarkers(signal: AbortSignal): Promise<readonly (Marked & { readonly writtenAtMs: number })[]> {
-    const incarnations = new Map<string, Marked & { readonly writtenAtMs: number }>();
+  async #listMarkers(signal: AbortSignal): Promise<readonly (FoundIncarnation & { readonly writtenAtMs: number })[]> {
+    const incarnations = new Map<string, FoundIncarnation & { readonly writtenAtMs: number }>();
     for (const prefix of [markersPrefix(this.#poolId), forkMarkersPrefix(this.#poolId)]) {
       for (const { key, lastModifiedMs } of await listAll(this.#deps.store, prefix, signal)) {
         const marker = parseMarkerName(key.slice(prefix.length));
@@ -148,7 +148,7 @@ export class PoolMembers {
   }
 
   /** Undefined if the incarnation is pending. */
-  async #read({ marker, keys }: Marked, mayBePending: boolean, signal: AbortSignal): Promise<MemberState | undefined> {
+  async #read({ marker, keys }: FoundIncarnation, mayBePending: boolean, signal: AbortSignal): Promise<MemberState | undefined> {
     const { reader, storeTime } = this.#deps;
     // The files of an incarnation that has lost all its records are the only way to recover it.
     const hadRecords = this.#files.written.has(marker.repoId);
@@ -157,7 +157,7 @@ export class PoolMembers {
       if (!newest || newest.n < marker.n) {
         if (mayBePending) return undefined;
         if (hadRecords || (newest?.n ?? 0) < marker.n - 1) return { state: "unknown" };
-        // Its writer aborted, and wrote the end mark.
+        // Its writer aborted, and wrote the tombstone.
         if (keys.length === 0) return { state: "ended" };
         const path = newest?.path ?? (await this.#pathOf({ marker, keys }, signal));
         if (path === undefined) return await this.#withoutPath(marker, signal);
@@ -180,7 +180,7 @@ export class PoolMembers {
     const isLive = last === newest && newest.state === "live";
     const marginMs = !isLive && this.#files.withLfsObjects.has(repoId) ? restoreMarginMs : 0;
     const purgedAtMs = path === this.#options.purgedPath ? Number.POSITIVE_INFINITY : this.#purgedAtMs.get(repoId);
-    // A prune and the mark that follows it may have the same timestamp.
+    // A prune and the purge time that follows it may have the same timestamp.
     const sinceMs = Math.max(this.#deps.storeTime() - this.#options.keepMs - marginMs, (purgedAtMs ?? Number.NEGATIVE_INFINITY) + 1);
     const { names, held, ancestors } = await readRetained(last, newest, sinceMs, this.#deps, signal);
     for (const name of names) this.needed.add(name);
@@ -220,11 +220,11 @@ export class PoolMembers {
     const record = this.#deps.encode(draft);
     const outcome = await fillSlot(this.#deps, record, signal);
     if (outcome.outcome === "unresolved") throw outcome.error;
-    settleSlot(outcome, record.generation, this.#deps);
+    adoptOutcome(outcome, record.generation, this.#deps);
   }
 
   /** The path of an incarnation, of which its markers' keys may hold only a digest. Undefined if no marker has it in its body. */
-  async #pathOf({ marker: { encodedPath }, keys }: Marked, signal: AbortSignal): Promise<string | undefined> {
+  async #pathOf({ marker: { encodedPath }, keys }: FoundIncarnation, signal: AbortSignal): Promise<string | undefined> {
     const known = decodeRepositoryPath(encodedPath);
     if (known !== undefined) return known;
     const bodies = await Promise.all(keys.map((key) => this.#deps.store.get(key, 4096, signal)));
@@ -236,7 +236,7 @@ export class PoolMembers {
    * body, in which case it references no files of others.
    */
   async #withoutPath({ repoId }: MarkerParts, signal: AbortSignal): Promise<MemberState> {
-    return { state: (await findMarker(this.#deps.store, endMarksPrefix(this.#poolId), repoId, signal)) ? "ended" : "unknown" };
+    return { state: (await findMarker(this.#deps.store, tombstonesPrefix(this.#poolId), repoId, signal)) ? "ended" : "unknown" };
   }
 }
 

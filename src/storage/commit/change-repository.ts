@@ -79,7 +79,7 @@ async function writeChange(
     const changed = await request.change(base, signal);
     if (!changed) return { generation: base, written: false };
     const record = deps.encode(successor(base, newTransaction({ kind, actor }, options, deps), changed));
-    const won = settleSlot(await fillSlot(deps, record, signal), record.generation, deps);
+    const won = adoptOutcome(await fillSlot(deps, record, signal), record.generation, deps);
     if (won) return { generation: won, written: true, ...(isStandIn && { standIn: base }) };
   }
 }
@@ -94,7 +94,7 @@ export function newTransaction(
 }
 
 /** The written generation; undefined after a lost race. Errors: `outcome_unknown`; the reason why the record was refused. */
-export function settleSlot(outcome: SlotOutcome, generation: Generation, { reader }: Pick<ChangeDeps, "reader">): Generation | undefined {
+export function adoptOutcome(outcome: SlotOutcome, generation: Generation, { reader }: Pick<ChangeDeps, "reader">): Generation | undefined {
   switch (outcome.outcome) {
     case "won":
       reader.adopt(generation);

@@ -103,21 +103,21 @@ export class GroupCommit {
   async #loop(signal: AbortSignal, closing: AbortSignal): Promise<void> {
     let base = this.#newestKnown();
     // Whether `base` is at least as new as the newest generation was when these pushes arrived.
-    let probed = false;
-    const probe = async () => {
-      base = await this.#probe(signal);
-      probed = true;
+    let isLookedUp = false;
+    const lookUp = async () => {
+      base = await this.#lookUp(signal);
+      isLookedUp = true;
     };
     let losses = 0;
     for (;;) {
       this.#failBlocked(base);
       if (this.#members.length === 0) return;
-      using refs = await this.#refsOf(base, probed, signal);
+      using refs = await this.#refsOf(base, isLookedUp, signal);
       const plan = refs && (await this.#plan(base, refs.stack, signal));
       // If there is something to write, the slot write shows whether these refs are the newest, and no member gets a result before that. A
       // refusal may also depend on what another member of the group is about to write.
-      if (!plan || (!probed && plan.isEmpty)) {
-        await probe();
+      if (!plan || (!isLookedUp && plan.isEmpty)) {
+        await lookUp();
         continue;
       }
       if (plan.isEmpty) return this.#settleMerged(plan, base);
@@ -136,8 +136,8 @@ export class GroupCommit {
       this.#deps.metrics.racesLost.add();
       this.#deps.reader.adopt(outcome.record);
       base = outcome.record;
-      // The record in the slot is the next base. A commit that lost twice may be far behind, so it probes for the newest.
-      if (++losses > 1) await probe();
+      // The record in the slot is the next base. A commit that lost twice may be far behind, so it looks up the newest.
+      if (++losses > 1) await lookUp();
     }
   }
 
@@ -148,7 +148,7 @@ export class GroupCommit {
     return newest;
   }
 
-  async #probe(signal: AbortSignal): Promise<Generation> {
+  async #lookUp(signal: AbortSignal): Promise<Generation> {
     const [first] = this.#members as [PushMember, ...PushMember[]];
     const { path, base } = first.request;
     const newest = await this.#deps.reader.newest(path, signal);
@@ -169,11 +169,11 @@ export class GroupCommit {
   }
 
   /** Undefined if the generation was superseded so long ago that its tables were collected. */
-  async #refsOf(base: Generation, probed: boolean, signal: AbortSignal): Promise<HeldRefs | undefined> {
+  async #refsOf(base: Generation, isLookedUp: boolean, signal: AbortSignal): Promise<HeldRefs | undefined> {
     try {
       return await this.#deps.refTables.hold(base, signal);
     } catch (error) {
-      if (probed || !CodedError.is(error, "artifact_missing")) throw error;
+      if (isLookedUp || !CodedError.is(error, "artifact_missing")) throw error;
       return undefined;
     }
   }
@@ -253,9 +253,9 @@ export class GroupCommit {
     if (outcome.outcome !== "unresolved") return outcome;
     using grace = startDeadline(this.#deps.clock, this.#options.poisonTimeoutMs, closing);
     const poison = this.#deps.encode(successor(base, this.#transaction("no change")));
-    const settled = await fillSlot(this.#deps, poison, grace.signal);
-    if (settled.outcome === "lost" && settled.record.txid === record.generation.txid) return { outcome: "won" };
-    if (settled.outcome === "won" || settled.outcome === "lost") return { outcome: "refused", error: commitTimeoutError(base.path) };
+    const final = await fillSlot(this.#deps, poison, grace.signal);
+    if (final.outcome === "lost" && final.record.txid === record.generation.txid) return { outcome: "won" };
+    if (final.outcome === "won" || final.outcome === "lost") return { outcome: "refused", error: commitTimeoutError(base.path) };
     return outcome;
   }
 }

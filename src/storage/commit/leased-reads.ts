@@ -6,7 +6,7 @@ import { maxUnconfirmedMs, type Standing } from "../leases/grants.ts";
 import { contentDigest, type Generation, type Lease } from "../records/generation.ts";
 import { fillSlot } from "../records/slot.ts";
 import { successor } from "../records/successor.ts";
-import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "./change-repository.ts";
+import { adoptOutcome, type ChangeDeps, type ChangeOptions, newTransaction } from "./change-repository.ts";
 
 /** A PUT costs about as much as this many GETs, so that many misses within the window pay for a lease record. */
 const missesPerRecord = 12;
@@ -65,7 +65,7 @@ export interface LeasedReadsDeps extends ChangeDeps, MonitorDeps {
 
 /** A recall that no record has followed for this long probably came from a writer that failed. */
 const abandonedRecallMs = 5000;
-/** After this wait for a slow write, a probe lets the next push be checked meanwhile. */
+/** After this wait for a slow write, a lookup lets the next push be checked meanwhile. */
 const ownWriteTimeoutMs = 250;
 
 /** Serves the newest generations from memory, and keeps the grants of the repositories that are read. */
@@ -84,7 +84,7 @@ export class LeasedReads {
     this.#policy = new LeaseRecordPolicy(deps.clock);
   }
 
-  /** Undefined if the caller must probe the store. */
+  /** Undefined if the caller must look in the store. */
   read(path: string): LeasedGeneration | undefined {
     return this.#serve(path, this.#deps.reader.known(path));
   }
@@ -100,8 +100,8 @@ export class LeasedReads {
   }
 
   /** The newest generation, from the store. It can be served from memory afterwards, if it is granted. */
-  async probe(path: string, signal: AbortSignal): Promise<Generation | undefined> {
-    const confirm = this.#deps.leases.expectProbe();
+  async lookUp(path: string, signal: AbortSignal): Promise<Generation | undefined> {
+    const confirm = this.#deps.leases.expectLookup();
     const newest = await this.#deps.reader.newest(path, signal);
     if (newest) confirm(newest);
     return newest;
@@ -124,12 +124,12 @@ export class LeasedReads {
     }
     leases.counters.add("hits");
     reader.confirm(path);
-    if (standing.ageMs > maxUnconfirmedMs / 2) this.#inBackground(path, (signal) => this.probe(path, signal));
+    if (standing.ageMs > maxUnconfirmedMs / 2) this.#inBackground(path, (signal) => this.lookUp(path, signal));
     return { generation, verify: (signal) => this.#verify(generation, lease, signal) };
   }
 
   async #verify({ path, digest }: Generation, lease: Lease, signal: AbortSignal): Promise<void> {
-    if ((await this.probe(path, signal))?.digest === digest) return;
+    if ((await this.lookUp(path, signal))?.digest === digest) return;
     // Unless it revoked the lease, the writer of the next generation waited for a recall, which came after the read.
     if (!(await this.#deps.leases.isRevoked(lease, signal))) return;
     throw new CodedError("conflict", "the repository changed during the request; try again", { relativePath: path }, { retryAfterMs: 100 });
@@ -149,12 +149,12 @@ export class LeasedReads {
 
   /** Makes one attempt. After a lost race, further misses decide again. */
   async #writeLeaseRecord(path: string, signal: AbortSignal): Promise<void> {
-    const base = await this.probe(path, signal);
+    const base = await this.lookUp(path, signal);
     if (!base || !this.#wouldHold(base) || !needsRecord(this.#deps.leases.standingOf(base))) return;
     // The repository does not count as changed, so the record keeps the time of its base.
     const transaction = { ...newTransaction({ kind: "lease", actor: "" }, this.#options, this.#deps), writtenAtMs: base.writtenAtMs };
     const record = this.#deps.encode(successor(base, transaction, { sameAs: contentDigest(base) }));
-    settleSlot(await fillSlot(this.#deps, record, signal), record.generation, this.#deps);
+    adoptOutcome(await fillSlot(this.#deps, record, signal), record.generation, this.#deps);
   }
 
   #inBackground(path: string, task: (signal: AbortSignal) => Promise<unknown>): void {

@@ -2,7 +2,7 @@ import { CodedError, type Random, randomHex } from "../../base/index.ts";
 import type { ReadLeases } from "../leases/read-leases.ts";
 import { firstGeneration } from "../records/first-generation.ts";
 import type { Generation } from "../records/generation.ts";
-import { encodeRepositoryPath, endMarksPrefix, idByteCount } from "../records/keys.ts";
+import { encodeRepositoryPath, idByteCount, tombstonesPrefix } from "../records/keys.ts";
 import { findMarker } from "../records/markers.ts";
 import { readableUpTo, readStoredSlot, type SlotReadDeps } from "../records/stored-slot.ts";
 
@@ -37,8 +37,8 @@ export async function basePastDamage(
       return { generation: slot.generation, isStandIn: false };
     }
     const last = (await readableUpTo(path, n - 1, deps, signal)) ?? unknownIncarnation(path, deps.random);
-    // The damaged record may be a removal. An incarnation with an end mark must not continue, since collectors delete its files.
-    const hasEnded = await findMarker(deps.store, endMarksPrefix(last.poolId), last.repoId, signal);
+    // The damaged record may be a removal. An incarnation with a tombstone must not continue, since collectors delete its files.
+    const hasEnded = await findMarker(deps.store, tombstonesPrefix(last.poolId), last.repoId, signal);
     const generation = standIn(hasEnded ? { ...last, state: "deleted" } : last, n, slot.digest);
     return { generation: deps.leases.withPossibleHolders(generation), isStandIn: true };
   }

@@ -1,6 +1,6 @@
 import { CodedError, randomHex } from "../../base/index.ts";
 import { clusterIdKey, isStoreKey, listPages, type ObjectStore } from "../../objectstore/index.ts";
-import { idByteCount, leasesPrefix, passMarksPrefix, repositoriesPrefix } from "../records/keys.ts";
+import { checkpointsPrefix, idByteCount, leasesPrefix, repositoriesPrefix } from "../records/keys.ts";
 import { readClusterId, reserveForCopy, unopenedCopy } from "../records/recorded-id.ts";
 import { checkNotDiverged } from "./check-divergence.ts";
 import { type RecordedCopyState, readCopyState, writeCopyState } from "./copy-state.ts";
@@ -10,7 +10,7 @@ import { type CopyDeps, takenOver } from "./pass.ts";
 import { identityOfServed } from "./store-identity.ts";
 
 /** Keys that belong to the nodes which run on one store. */
-export const transientPrefixes: readonly string[] = ["probe/", leasesPrefix, passMarksPrefix];
+export const transientPrefixes: readonly string[] = ["probe/", leasesPrefix, checkpointsPrefix];
 
 /** The cluster in the source. Both ids are "" if its `cluster-id` was never copied. */
 export interface SourceIdentity {

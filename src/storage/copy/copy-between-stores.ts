@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CodedError } from "../../base/index.ts";
-import { probeStore, readStoreTime } from "../../objectstore/index.ts";
+import { readStoreTime, selfTestStore } from "../../objectstore/index.ts";
 import { claimTarget, identifySource, inspectTarget } from "./claim-target.ts";
 import { isCurrentState, writeCopyState } from "./copy-state.ts";
 import { mirrorStore } from "./mirror-store.ts";
@@ -13,7 +13,7 @@ import { type CopyCounts, type CopyDeps, type CopyObserver, Pass, takenOver } fr
 const requestMarginMs = 2 * 60_000;
 /** S3 refuses the requests of a client whose clock is further off. */
 const maxClockSkewMs = 15 * 60_000;
-const probeTimeoutMs = 60_000;
+const selfTestTimeoutMs = 60_000;
 
 /**
  * Runs one pass that makes the target a copy of the source, which nodes may be serving. Damage in the source is counted, and does not stop
@@ -51,7 +51,11 @@ export async function copyBetweenStores(observer: CopyObserver, stores: CopyDeps
 }
 
 async function checkGuarantees(deps: CopyDeps, signal: AbortSignal): Promise<void> {
-  const { state, message, code = "failed_precondition" } = await probeStore({ ...deps, store: deps.target }, { probeTimeoutMs }, signal);
+  const {
+    state,
+    message,
+    code = "failed_precondition",
+  } = await selfTestStore({ ...deps, store: deps.target }, { selfTestTimeoutMs }, signal);
   if (state !== "proven")
     throw new CodedError(code, "the target cannot hold repositories", { store: deps.target.description, answer: message });
 }

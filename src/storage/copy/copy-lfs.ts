@@ -17,8 +17,8 @@ export async function copyLfsKeys(
   { pass, transfer }: { readonly pass: Pass; readonly transfer: Transfer },
   signal: AbortSignal,
 ): Promise<void> {
-  const isMark = ({ key }: ListedObject) => forksOfAcceptedKey(key) !== undefined;
-  const marks = outdated.filter(isMark);
+  const isReceipt = ({ key }: ListedObject) => forksOfAcceptedKey(key) !== undefined;
+  const receipts = outdated.filter(isReceipt);
   const newestLocks = newestOf(listings, lfsLocksPrefix(incarnation));
   if (newestLocks && outdated.includes(newestLocks)) await copyNewestLocks(newestLocks.key, pass, transfer, signal);
 
@@ -26,24 +26,24 @@ export async function copyLfsKeys(
   const copy = async (object: Pick<ListedObject, "key" | "sizeBytes">, limited: AbortSignal) => {
     if ((await transfer.copy(object, listings.target.get(object.key), limited)) === "present") stored.add(object.key);
   };
-  const others = outdated.filter((object) => !isMark(object) && object !== newestLocks);
+  const others = outdated.filter((object) => !isReceipt(object) && object !== newestLocks);
   await forEachParallel(others, copy, signal);
-  if (marks.length === 0) return;
+  if (receipts.length === 0) return;
 
-  // A mark counts forks. If the target knew fewer, its next fork would not inherit the object.
+  // A receipt counts forks. If the target knew fewer, its next fork would not inherit the object.
   await transfer.copyAll(await listBoth(pass.deps, forksPrefix(incarnation), signal), signal);
-  const copyMark = async (mark: ListedObject, limited: AbortSignal) => {
-    const key = contentKeyOf(mark.key);
+  const copyReceipt = async (receipt: ListedObject, limited: AbortSignal) => {
+    const key = contentKeyOf(receipt.key);
     const hasContent = () => listings.target.has(key) || stored.has(key);
     if (!hasContent() && !listings.source.has(key)) await copy({ key, sizeBytes: Number.POSITIVE_INFINITY }, limited);
-    if (hasContent()) await copy(mark, limited);
-    // A purge deletes the mark first.
-    else if (!listings.source.has(key) && (await pass.deps.source.get(mark.key, 1024, limited))) pass.reportDamage(key, "it is lost");
+    if (hasContent()) await copy(receipt, limited);
+    // A purge deletes the receipt first.
+    else if (!listings.source.has(key) && (await pass.deps.source.get(receipt.key, 1024, limited))) pass.reportDamage(key, "it is lost");
   };
-  await forEachParallel(marks, copyMark, signal);
+  await forEachParallel(receipts, copyReceipt, signal);
 }
 
-/** The key of the LFS object to which a mark belongs; any other key is returned as it is. */
+/** The key of the LFS object to which a receipt belongs; any other key is returned as it is. */
 export function contentKeyOf(key: string): string {
   return forksOfAcceptedKey(key) === undefined ? key : key.slice(0, key.lastIndexOf("."));
 }

@@ -2,14 +2,14 @@ import { findObject, listAll } from "../../objectstore/index.ts";
 import { attachmentsPrefix, forksOfAcceptedKey, parseLfsKey } from "../lfs/lfs-keys.ts";
 import type { Generation } from "../records/generation.ts";
 import { artifactsOf } from "../records/generation.ts";
-import { artifactKey, endMarksPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeMarksPrefix } from "../records/keys.ts";
+import { artifactKey, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeTimesPrefix, tombstonesPrefix } from "../records/keys.ts";
 import { listNewestSlot, readSlot } from "./copied-slot.ts";
 import { contentKeyOf } from "./copy-lfs.ts";
 import { forEachParallel, type Listing, type Listings } from "./listing.ts";
 import type { Pass } from "./pass.ts";
 import { surplus } from "./transfer.ts";
 
-/** A purge renews its mark before it deletes anything, so an older mark does not explain what has vanished since the last pass. */
+/** A purge renews its purge time before it deletes anything, so an older one does not explain what has vanished since the last pass. */
 const maxPurgeMs = 6 * 3_600_000;
 
 /** What the newest generations of a pool's live repositories need in the target. */
@@ -28,23 +28,23 @@ interface Needs {
 export async function deletableKeys(
   poolId: string,
   listings: Listings,
-  endMarks: Listing,
+  tombstones: Listing,
   pass: Pass,
   signal: AbortSignal,
 ): Promise<readonly (readonly string[])[]> {
   const needs = await readNeeds(poolId, listings, pass, signal);
   if (!needs.isKnown) return [];
-  const purgeMarks = await listAll(pass.deps.source, purgeMarksPrefix(poolId), signal);
-  const wasPurged = purgeMarks.some(({ lastModifiedMs }) => lastModifiedMs >= pass.options.currentAtMs - maxPurgeMs);
+  const purgeTimes = await listAll(pass.deps.source, purgeTimesPrefix(poolId), signal);
+  const wasPurged = purgeTimes.some(({ lastModifiedMs }) => lastModifiedMs >= pass.options.currentAtMs - maxPurgeMs);
   const sourceContents = new Set([...listings.source.keys()].map(contentKeyOf));
   const isDeletable = (key: string) => {
     const marker = markerOf(poolId, key);
-    if (marker) return !needs.repoIds.has(marker.repoId) && endMarks.has(endMarksPrefix(poolId) + marker.name);
+    if (marker) return !needs.repoIds.has(marker.repoId) && tombstones.has(tombstonesPrefix(poolId) + marker.name);
     const { repoId, kind } = parseLfsKey(key) ?? {};
     if (repoId === undefined) return !needs.artifactKeys.has(key);
     const isNeeded = needs.repoIds.has(repoId) || (kind === "file" && needs.ancestors.has(repoId));
     if (!isNeeded || kind === "upload" || key.startsWith(attachmentsPrefix({ poolId, repoId }))) return true;
-    // Only a purge deletes an LFS object that is needed, and it deletes the marks too.
+    // Only a purge deletes an LFS object that is needed, and it deletes the receipts too.
     return wasPurged && /\/files\//.test(key) && !sourceContents.has(contentKeyOf(key));
   };
   const deletable = surplus(listings).filter(isDeletable);

@@ -2,7 +2,7 @@
 import { CodedError } from "../../base/index.ts";
 import {
   fannedOutKey,
-  fanOutMark,
+  fanOutSuffix,
   isSlotLike,
   isStoreKey,
   type ListPage,
@@ -43,7 +43,7 @@ export function withFannedOutSlots(store: ObjectStore): ObjectStore {
   const list = async (request: ListRequest, signal: AbortSignal): Promise<ListPage> => {
     const page = await store.list(request, signal);
     const objects = [...page.objects];
-    const isFanOut = (prefix: string) => prefix.endsWith(`${fanOutMark}/`);
+    const isFanOut = (prefix: string) => prefix.endsWith(`${fanOutSuffix}/`);
     for (const prefix of page.prefixes.filter(isFanOut)) {
       for await (const below of listPages(store, { prefix: prefix.slice(0, -2) }, signal)) objects.push(...below.objects);
     }

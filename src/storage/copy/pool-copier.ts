@@ -5,11 +5,11 @@ import type { Artifact, Generation } from "../records/generation.ts";
 import {
   artifactKey,
   artifactsPrefix,
-  endMarksPrefix,
   forkMarkersPrefix,
   markersPrefix,
   poolsPrefix,
-  purgeMarksPrefix,
+  purgeTimesPrefix,
+  tombstonesPrefix,
 } from "../records/keys.ts";
 import { copyLfsKeys } from "./copy-lfs.ts";
 import { deletableKeys } from "./deletable-keys.ts";
@@ -41,7 +41,7 @@ export class PoolCopier {
     const { options } = this.#pass;
     const markers = [markersPrefix(poolId), forkMarkersPrefix(poolId)].map((prefix) => `${prefix}${repoId}.`);
     await forEachParallel(markers, (prefix, limited) => this.#copyPrefix(prefix, limited), signal);
-    await this.#copyPurgeMark(generation, signal);
+    await this.#copyPurgeTime(generation, signal);
     const present = await this.#copyOwnArtifacts(generation, signal);
     await this.#copyLfs(generation, signal);
     for (const ancestor of ancestors) {
@@ -76,10 +76,10 @@ export class PoolCopier {
       else await copyLfsKeys({ poolId, repoId }, outdated, listings, { pass: this.#pass, transfer: this.#transfer }, signal);
     }
     if (surplus(listings).length === 0) return;
-    // An end mark precedes the deletion of its markers.
-    const endMarks = await listBoth(this.#pass.deps, endMarksPrefix(poolId), signal);
-    await this.#transfer.copyAll(endMarks, signal);
-    for (const keys of await deletableKeys(poolId, listings, endMarks.source, this.#pass, signal))
+    // A tombstone precedes the deletion of its markers.
+    const tombstones = await listBoth(this.#pass.deps, tombstonesPrefix(poolId), signal);
+    await this.#transfer.copyAll(tombstones, signal);
+    for (const keys of await deletableKeys(poolId, listings, tombstones.source, this.#pass, signal))
       await this.#transfer.deleteAll(keys, signal);
   }
 
@@ -99,9 +99,9 @@ export class PoolCopier {
     return new Set([...present].map((key) => key.slice(prefix.length)));
   }
 
-  /** Later purges retain nothing that was superseded up to the mark's date. So the mark must be older than the records that follow it. */
-  async #copyPurgeMark({ poolId, repoId }: PoolIncarnation, signal: AbortSignal): Promise<void> {
-    const listings = await listBoth(this.#pass.deps, purgeMarksPrefix(poolId) + repoId, signal);
+  /** Later purges retain nothing that was superseded up to the purge time. So its copy must be older than the records that follow it. */
+  async #copyPurgeTime({ poolId, repoId }: PoolIncarnation, signal: AbortSignal): Promise<void> {
+    const listings = await listBoth(this.#pass.deps, purgeTimesPrefix(poolId) + repoId, signal);
     if (this.#transfer.outdated(listings).length === 0) return;
     await this.#transfer.copyAll(listings, signal);
     await this.#pass.deps.clock.sleep(timestampResolutionMs, signal);

@@ -48,7 +48,7 @@ export class RepositoryCopier {
   readonly #deps: RepositoryCopierDeps;
   #prepared: Prepared | undefined;
   #previous: SlotContent | undefined;
-  /** The keys of records that do not continue the chain. A later restore or removal settles that. */
+  /** The keys of records that do not continue the chain. A later restore or removal resolves that. */
   readonly #breaks = new Set<string>();
 
   /** `folder` is `repos/K/`. */

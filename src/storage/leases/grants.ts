@@ -18,7 +18,7 @@ interface Entry {
 
 /**
  * Whether a holder may serve a generation from memory. `ungranted` and `recalled` last until a new record is written, and `unconfirmed`
- * until the next probe. `ageMs` is the time since the recall or the confirmation.
+ * until the next lookup. `ageMs` is the time since the recall or the confirmation.
  */
 export type Standing = { readonly state: "ungranted" | "unconfirmed" } | { readonly state: "recalled" | "granted"; readonly ageMs: number };
 

@@ -4,9 +4,9 @@ import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import type { Lease } from "../records/generation.ts";
 import { idByteCount } from "../records/keys.ts";
 import { elapsedSince, type Instant, instantOf } from "./instant.ts";
-import { hasMark, type LeaseMarksDeps, writeMark } from "./lease-marks.ts";
+import { hasFlag, type LeaseFlagsDeps, writeFlag } from "./lease-flags.ts";
 
-export interface OwnLeaseDeps extends LeaseMarksDeps, MonitorDeps {
+export interface OwnLeaseDeps extends LeaseFlagsDeps, MonitorDeps {
   readonly logger: Logger;
   /** Called when another node has revoked the lease, which now has a new id. */
   readonly onRevoked: () => void;
@@ -18,7 +18,7 @@ export interface OwnLeaseDeps extends LeaseMarksDeps, MonitorDeps {
 const idleAfterMs = 60_000;
 /** A node that is revoked again and again, as one of two clusters on one store is, would delay a write each time. */
 const revokedBackoff = { firstMs: 10_000, maxMs: 600_000, resetAfterMs: 3_600_000 };
-const markTimeoutMs = 2000;
+const flagTimeoutMs = 2000;
 
 /** The lease of this process. It is valid for one term from the moment it sent a request that found no revocation. */
 export class OwnLease {
@@ -59,9 +59,9 @@ export class OwnLease {
     return this.#renewedAt !== undefined && elapsedSince(this.#renewedAt, clock) < this.#lease.termMs;
   }
 
-  /** Stops using the lease for good, and marks it as ended, so that no writer waits for it. Never rejects. */
+  /** Stops using the lease for good, and flags it as ended, so that no writer waits for it. Never rejects. */
   release(): Promise<void> {
-    this.#released ??= this.#renewals.track(this.#mark(this.#lease, ["revoked", "ended"]));
+    this.#released ??= this.#renewals.track(this.#flag(this.#lease, ["revoked", "ended"]));
     return this.#released;
   }
 
@@ -80,14 +80,14 @@ export class OwnLease {
     const { clock, closing } = this.#deps;
     const sentAt = instantOf(clock);
     using deadline = startDeadline(clock, lease.termMs, closing);
-    const isRevoked = await hasMark(this.#deps, lease.id, "revoked", deadline.signal).catch((error: unknown) => this.#noteFailure(error));
+    const isRevoked = await hasFlag(this.#deps, lease.id, "revoked", deadline.signal).catch((error: unknown) => this.#noteFailure(error));
     if (lease !== this.#lease || this.#released || isRevoked === undefined) return;
     this.renewalError = "";
     if (isRevoked) await this.#replace(lease);
     else if (sentAt.monotonicMs >= (this.#renewedAt?.monotonicMs ?? sentAt.monotonicMs)) this.#renewedAt = sentAt;
   }
 
-  /** The lease then lapses, and reads probe the store. */
+  /** The lease then lapses, and reads go to the store. */
   #noteFailure(error: unknown): undefined {
     const { closing, logger } = this.#deps;
     if (this.renewalError === "" && !closing.aborted) logger.warn("the read lease cannot be renewed", { error });
@@ -105,12 +105,12 @@ export class OwnLease {
     this.#lease = { ...revoked, id: randomHex(random, idByteCount) };
     logger.warn("another node could not reach this one and revoked its read lease", { lease: revoked.id, pauseMs: Math.round(pauseMs) });
     onRevoked();
-    await this.#mark(revoked, ["ended"]);
+    await this.#flag(revoked, ["ended"]);
   }
 
-  /** Without the marks, a writer waits one term. */
-  async #mark({ id }: Lease, marks: readonly ("revoked" | "ended")[]): Promise<void> {
-    using deadline = startDeadline(this.#deps.clock, markTimeoutMs, this.#deps.closing);
-    await Promise.allSettled(marks.map((mark) => writeMark(this.#deps, id, mark, deadline.signal)));
+  /** Without the flags, a writer waits one term. */
+  async #flag({ id }: Lease, flags: readonly ("revoked" | "ended")[]): Promise<void> {
+    using deadline = startDeadline(this.#deps.clock, flagTimeoutMs, this.#deps.closing);
+    await Promise.allSettled(flags.map((flag) => writeFlag(this.#deps, id, flag, deadline.signal)));
   }
 }

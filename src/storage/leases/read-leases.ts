@@ -7,7 +7,7 @@ import type { SlotLeases } from "../records/slot.ts";
 import { Grants, maxUnconfirmedMs, type Standing } from "./grants.ts";
 import { instantOf, withDriftMargin } from "./instant.ts";
 import { type LeaseCounters, leaseCounters } from "./lease-counts.ts";
-import { hasMark, type LeaseMarksDeps } from "./lease-marks.ts";
+import { hasFlag, type LeaseFlagsDeps } from "./lease-flags.ts";
 import { OwnLease } from "./own-lease.ts";
 import { Revocations } from "./revocations.ts";
 
@@ -37,7 +37,7 @@ export interface LeasePeers {
   leases(): readonly Lease[];
 }
 
-export interface ReadLeasesDeps extends LeaseMarksDeps, MonitorDeps {
+export interface ReadLeasesDeps extends LeaseFlagsDeps, MonitorDeps {
   readonly logger: Logger;
   readonly metrics: Metrics;
   /** Default: none is known, so every holder is revoked. */
@@ -96,15 +96,15 @@ export class ReadLeases implements SlotLeases, Disposable {
     return this.#own.use() || standing.state !== "granted" ? standing : { state: "unconfirmed" };
   }
 
-  /** Call this before a probe for the newest generation, and the result with what it has found. */
-  expectProbe(): (newest: Generation) => void {
+  /** Call this before a lookup of the newest generation, and the result with what it has found. */
+  expectLookup(): (newest: Generation) => void {
     const sentAt = instantOf(this.#deps.clock);
     return (newest) => this.#grants.confirm(newest, sentAt);
   }
 
   /** Whether a lease has been revoked by now. Errors: `store_unavailable`. */
   isRevoked({ id }: Lease, signal: AbortSignal): Promise<boolean> {
-    return hasMark(this.#deps, id, "revoked", signal);
+    return hasFlag(this.#deps, id, "revoked", signal);
   }
 
   /** Notes another node's recall. Returns false if the lease is not this process's. */
@@ -124,8 +124,8 @@ export class ReadLeases implements SlotLeases, Disposable {
     return [...others, ...own].filter(({ id }) => owners.includes(id)).slice(0, generationLimits.holders);
   }
 
-  async settle(path: string, n: number, holders: readonly Lease[], signal: AbortSignal): Promise<void> {
-    await Promise.all(holders.map((holder) => this.#settleOne(holder, { leaseId: holder.id, path, n }, signal)));
+  async clearHolders(path: string, n: number, holders: readonly Lease[], signal: AbortSignal): Promise<void> {
+    await Promise.all(holders.map((holder) => this.#clearHolder(holder, { leaseId: holder.id, path, n }, signal)));
   }
 
   expectGrant(generation: Generation): (isWon: boolean) => void {
@@ -178,7 +178,7 @@ export class ReadLeases implements SlotLeases, Disposable {
     this.#closing.abort(new CodedError("node_unavailable", "the node is shutting down"));
   }
 
-  async #settleOne(holder: Lease, recall: Recall, signal: AbortSignal): Promise<void> {
+  async #clearHolder(holder: Lease, recall: Recall, signal: AbortSignal): Promise<void> {
     if (holder.id === this.#own?.lease.id) return this.#grants.recall(recall.path, recall.n);
     if (this.#revocations.hasEnded(holder) || (await this.#recall(holder, recall, signal))) return;
     await this.#revocations.end(holder, signal);

@@ -4,16 +4,16 @@ import type { Logger } from "../../observability/index.ts";
 import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import type { Lease } from "../records/generation.ts";
 import { withDriftMargin } from "./instant.ts";
-import { hasMark, type LeaseMarksDeps, writeMark } from "./lease-marks.ts";
+import { hasFlag, type LeaseFlagsDeps, writeFlag } from "./lease-flags.ts";
 
-export interface RevocationsDeps extends LeaseMarksDeps, MonitorDeps {
+export interface RevocationsDeps extends LeaseFlagsDeps, MonitorDeps {
   readonly logger: Logger;
   /** Called for each lease that this node revokes. */
   readonly onRevoking: () => void;
   readonly closing: AbortSignal;
 }
 
-const markTimeoutMs = 30_000;
+const flagTimeoutMs = 30_000;
 
 /** Ends the leases of holders that do not confirm a recall. */
 export class Revocations {
@@ -40,21 +40,21 @@ export class Revocations {
 
   async #end({ id, termMs }: Lease): Promise<void> {
     const { clock, closing, logger, onRevoking } = this.#deps;
-    if (!(await this.#bounded((signal) => hasMark(this.#deps, id, "ended", signal)))) {
-      await this.#bounded((signal) => writeMark(this.#deps, id, "revoked", signal));
+    if (!(await this.#bounded((signal) => hasFlag(this.#deps, id, "ended", signal)))) {
+      await this.#bounded((signal) => writeFlag(this.#deps, id, "revoked", signal));
       logger.info("revoked the read lease of another node; writes to its repositories wait until the term is over", { lease: id, termMs });
       onRevoking();
       // No renewal that is sent from now on succeeds.
       await this.#tasks.pause(clock.sleep(withDriftMargin(termMs), closing));
-      // The mark only spares other writers the wait.
-      this.#tasks.spawn(this.#bounded((signal) => writeMark(this.#deps, id, "ended", signal)));
+      // The flag only spares other writers the wait.
+      this.#tasks.spawn(this.#bounded((signal) => writeFlag(this.#deps, id, "ended", signal)));
     }
     this.#ended.set(id, true);
   }
 
   async #bounded<T>(request: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { clock, closing } = this.#deps;
-    using deadline = startDeadline(clock, markTimeoutMs, closing);
+    using deadline = startDeadline(clock, flagTimeoutMs, closing);
     return await request(deadline.signal).catch((cause: unknown) => {
       if (!CodedError.is(cause, "deadline_exceeded")) throw cause;
       throw new CodedError("store_unavailable", "the object store timed out while a read lease was revoked", {}, { cause });

@@ -27,7 +27,7 @@ export function attachmentsPrefix(incarnation: PoolIncarnation): string {
   return `${incarnationPrefix(incarnation)}attachments/`;
 }
 
-/** The prefix of the contents and marks of one incarnation's LFS objects. */
+/** The prefix of the contents and receipts of one incarnation's LFS objects. */
 export function contentsPrefix(incarnation: PoolIncarnation): string {
   return `${incarnationPrefix(incarnation)}files/`;
 }
@@ -40,12 +40,12 @@ export function lfsObjectKey(incarnation: PoolIncarnation, sha256: string): stri
   return `${contentsPrefix(incarnation)}${sha256.slice(0, 2)}/${sha256}`;
 }
 
-/** The key of the mark which says how many forks the repository had when the LFS object was accepted. */
+/** The key of the receipt which says how many forks the repository had when the LFS object was accepted. */
 export function acceptedKey(incarnation: PoolIncarnation, sha256: string, forks: number): string {
   return `${lfsObjectKey(incarnation, sha256)}.${forks.toString(16).padStart(14, "0")}`;
 }
 
-/** Reads the number of forks from the key of a mark; undefined for another key. */
+/** Reads the number of forks from the key of a receipt; undefined for another key. */
 export function forksOfAcceptedKey(key: string): number | undefined {
   const digits = /\/[0-9a-f]{64}\.([0-9a-f]{14})$/.exec(key)?.[1];
   return digits === undefined ? undefined : Number.parseInt(digits, 16);

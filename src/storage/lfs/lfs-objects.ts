@@ -28,7 +28,7 @@ type Incarnation = PoolIncarnation & { readonly ancestors?: readonly string[] };
  * The LFS objects of the repositories in an object store. A repository reads the objects of its own incarnation, and those that its source
  * had when it was forked.
  *
- * Forks are numbered, and an object's mark says how many forks there were when it was accepted. Comparing the two needs no clock and
+ * Forks are numbered, and an object's receipt says how many forks there were when it was accepted. Comparing the two needs no clock and
  * survives a copy of the whole store.
  */
 export class LfsObjects {
@@ -73,10 +73,10 @@ export class LfsObjects {
     if (incarnation.repoId === earlier.repoId || !(await this.hasAny(earlier, signal))) return true;
     const inherited = (await this.#ancestorsOf(incarnation, signal)).find(({ repoId }) => repoId === earlier.repoId);
     if (!inherited) return false;
-    const marks = await listAll(this.#deps.store, contentsPrefix(earlier), signal);
-    // An object's first mark follows its content, and has the fewest forks.
-    const firstMarks = marks.filter((_, at) => forksOfAcceptedKey(marks[at - 1]?.key ?? "") === undefined);
-    return firstMarks.every(({ key }) => (forksOfAcceptedKey(key) ?? 0) < inherited.fork);
+    const receipts = await listAll(this.#deps.store, contentsPrefix(earlier), signal);
+    // An object's first receipt follows its content, and has the fewest forks.
+    const firstReceipts = receipts.filter((_, at) => forksOfAcceptedKey(receipts[at - 1]?.key ?? "") === undefined);
+    return firstReceipts.every(({ key }) => (forksOfAcceptedKey(key) ?? 0) < inherited.fork);
   }
 
   /**
@@ -97,10 +97,10 @@ export class LfsObjects {
 
   async #lookUp(incarnation: PoolIncarnation, sha256: string, signal: AbortSignal) {
     const key = lfsObjectKey(incarnation, sha256);
-    // The content sorts before its marks, and the mark with the fewest forks before the others.
-    const [content, mark] = await listAll(this.#deps.store, key, signal);
+    // The content sorts before its receipts, and the receipt with the fewest forks before the others.
+    const [content, receipt] = await listAll(this.#deps.store, key, signal);
     if (content?.key !== key) return undefined;
-    return { key, sizeBytes: content.sizeBytes, forks: mark && forksOfAcceptedKey(mark.key) };
+    return { key, sizeBytes: content.sizeBytes, forks: receipt && forksOfAcceptedKey(receipt.key) };
   }
 
   /** Nearest first. They are written before the fork exists, and only a repair adds to them. */

@@ -1,12 +1,12 @@
 import { CodedError, type Random, randomHex, startDeadline } from "../../base/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 import type { UploadScope } from "../artifacts/artifacts.ts";
-import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
+import { adoptOutcome, type ChangeDeps, type ChangeOptions, newTransaction } from "../commit/change-repository.ts";
 import { withCommitTimeout } from "../commit/commit-timeout.ts";
 import { firstGeneration } from "../records/first-generation.ts";
 import type { Generation } from "../records/generation.ts";
 import { encodeRepositoryPath, idByteCount } from "../records/keys.ts";
-import { type MarkedIncarnation, markEnded, markerKeys, writeMarkers } from "../records/markers.ts";
+import { type IncarnationMarker, markerKeys, writeMarkers, writeTombstone } from "../records/markers.ts";
 import { fillSlot } from "../records/slot.ts";
 import { type Content, needsUpgrade } from "../records/successor.ts";
 
@@ -53,7 +53,7 @@ export async function beginIncarnation(
     const incarnation = { path, n, parentDigest: before?.digest ?? "", ...scope, objectFormat: request.objectFormat };
     const record = deps.encode({ ...firstGeneration(incarnation, transaction), ...content });
     const limit = { clock: deps.clock, path, timeoutMs: options.commitTimeoutMs };
-    const fill = async (limited: AbortSignal) => settleSlot(await fillSlot(deps, record, limited), record.generation, deps);
+    const fill = async (limited: AbortSignal) => adoptOutcome(await fillSlot(deps, record, limited), record.generation, deps);
     marker.isNeeded = true;
     const won = await withCommitTimeout(limit, signal, fill);
     if (won) return won;
@@ -87,7 +87,7 @@ interface Marker extends AsyncDisposable {
 
 /** Writes the markers of an incarnation, and refreshes them periodically until the result is disposed. */
 async function holdMarker(
-  incarnation: MarkedIncarnation,
+  incarnation: IncarnationMarker,
   { path, poolId }: BeginRequest,
   { store, clock }: ChangeDeps,
   signal: AbortSignal,
@@ -112,7 +112,7 @@ async function holdMarker(
       await writing;
       if (marker.isNeeded) return;
       using deadline = startDeadline(clock, endTimeoutMs);
-      await markEnded(store, incarnation, keys, deadline.signal).catch(() => {});
+      await writeTombstone(store, incarnation, keys, deadline.signal).catch(() => {});
     },
   };
   return marker;

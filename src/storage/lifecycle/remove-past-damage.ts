@@ -1,5 +1,5 @@
 import { noSymbolicRefs } from "../../refs/index.ts";
-import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
+import { adoptOutcome, type ChangeDeps, type ChangeOptions, newTransaction } from "../commit/change-repository.ts";
 import { withCommitTimeout } from "../commit/commit-timeout.ts";
 import { basePastDamage } from "../commit/past-damage.ts";
 import type { Generation } from "../records/generation.ts";
@@ -21,7 +21,7 @@ export async function removePastDamage(
   if (!base || !isStandIn) return undefined;
   const tombstone = { state: "deleted", inlineRefTable: new Uint8Array(), symbolicRefs: noSymbolicRefs, ancestors: [] } as const;
   const record = deps.encode(successor(base, newTransaction({ kind: "remove", actor }, options, deps), tombstone));
-  const fill = async (limited: AbortSignal) => settleSlot(await fillSlot(deps, record, limited), record.generation, deps);
+  const fill = async (limited: AbortSignal) => adoptOutcome(await fillSlot(deps, record, limited), record.generation, deps);
   const removed = await withCommitTimeout({ clock: deps.clock, path, timeoutMs: options.commitTimeoutMs }, signal, fill);
   if (removed) await deps.leases.outlastUnknownHolders(base, signal);
   return removed;

@@ -9,7 +9,7 @@ import { forksOfAcceptedKey, parseLfsKey } from "../lfs/lfs-keys.ts";
 import { ifDamaged } from "../records/damage-error.ts";
 import type { Artifact } from "../records/generation.ts";
 import { firstOfIncarnation } from "../records/incarnation-span.ts";
-import { artifactsPrefix, endMarksPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeMarksPrefix } from "../records/keys.ts";
+import { artifactsPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeTimesPrefix, tombstonesPrefix } from "../records/keys.ts";
 
 /** The copies of some LFS objects in a pool. */
 interface LfsCopies {
@@ -17,7 +17,7 @@ interface LfsCopies {
   readonly found: readonly string[];
   /** Contents and unverified uploads that the purge deletes. */
   readonly contentKeys: readonly string[];
-  readonly markKeys: readonly string[];
+  readonly receiptKeys: readonly string[];
   /** The other repositories that keep a copy. */
   readonly holders: readonly string[];
   /** Copies that stay although no repository is known to keep them. */
@@ -41,7 +41,7 @@ export interface StorePurge {
   poolsOf(path: string, signal: AbortSignal): Promise<readonly UsedPool[]>;
 
   /** Records that the path's incarnations were purged now, so that purges of their forks do not retain their earlier generations. */
-  mark(pool: UsedPool, signal: AbortSignal): Promise<void>;
+  recordPurge(pool: UsedPool, signal: AbortSignal): Promise<void>;
 
   /** All artifacts of the pool. Errors: `conflict` while a repository is being created in it. */
   artifacts(pool: UsedPool, signal: AbortSignal): Promise<readonly HeldArtifact[]>;
@@ -65,8 +65,8 @@ export function createStorePurge(options: PoolMembersOptions, deps: ChangeDeps):
     (await listAll(store, prefix, signal)).map(({ key }) => key.slice(prefix.length));
   return {
     poolsOf: (path, signal) => poolsOf(path, deps, signal),
-    mark: ({ poolId, repoIds }, signal) =>
-      inBatches([...repoIds], (repoId) => store.put(purgeMarksPrefix(poolId) + repoId, new Uint8Array(), signal)),
+    recordPurge: ({ poolId, repoIds }, signal) =>
+      inBatches([...repoIds], (repoId) => store.put(purgeTimesPrefix(poolId) + repoId, new Uint8Array(), signal)),
     async artifacts(pool, signal) {
       const { files, holders } = await survey(pool, options, deps, signal);
       return [...files.artifacts].map(([name, { sizeBytes }]) => ({ name, sizeBytes, holders: holders.get(name) ?? [] }));
@@ -76,15 +76,15 @@ export function createStorePurge(options: PoolMembersOptions, deps: ChangeDeps):
       const { files, members } = await survey(pool, options, deps, signal);
       await members.readEnded(pool.ancestors, signal);
       const copies = classifyCopies(pool, oids, files.lfsObjects, members.incarnations);
-      // Marks go first: one without its content would look like a lost object.
-      for (const keys of [copies.markKeys, copies.contentKeys]) await inBatches(keys, (key) => store.delete(key, signal));
+      // Receipts go first: one without its content would look like a lost object.
+      for (const keys of [copies.receiptKeys, copies.contentKeys]) await inBatches(keys, (key) => store.delete(key, signal));
       return copies;
     },
     storedNames: ({ poolId }, signal) => namesBelow(artifactsPrefix(poolId), signal),
     async incarnations({ poolId, repoIds, ancestors }, signal) {
       const ids = [...repoIds, ...ancestors];
       // In this order, an incarnation that ends meanwhile is not missed.
-      for (const prefixOf of [markersPrefix, forkMarkersPrefix, endMarksPrefix]) {
+      for (const prefixOf of [markersPrefix, forkMarkersPrefix, tombstonesPrefix]) {
         for (const name of await namesBelow(prefixOf(poolId), signal)) ids.push(parseMarkerName(name)?.repoId ?? name);
       }
       return ids;
@@ -118,7 +118,7 @@ async function survey({ path, poolId }: UsedPool, options: PoolMembersOptions, d
     }
   };
   const members = new PoolMembers(poolId, files, { ...options, purgedPath: path }, { ...deps, storeTime, onRetained });
-  if (!(await members.readMarked(signal))) {
+  if (!(await members.readMarkers(signal))) {
     const message = "a fork of the repository is being created; try again, at the latest after storage.pending_timeout";
     throw new CodedError("conflict", message, { relativePath: path });
   }
@@ -134,23 +134,23 @@ function classifyCopies(
 ): LfsCopies {
   const wanted = new Set(oids);
   const present = new Map([...incarnations].flatMap(([repoId, member]) => ("path" in member ? [[repoId, member] as const] : [])));
-  const [found, contentKeys, markKeys, holders, strayKeys]: [string[], string[], string[], string[], string[]] = [[], [], [], [], []];
+  const [found, contentKeys, receiptKeys, holders, strayKeys]: [string[], string[], string[], string[], string[]] = [[], [], [], [], []];
   for (const { key } of objects) {
     const oid = /\/(?:files\/[0-9a-f]{2}|uploads)\/([0-9a-f]{64})/.exec(key)?.[1];
     const { repoId = "", kind } = parseLfsKey(key) ?? {};
     if (oid === undefined || !wanted.has(oid)) continue;
-    const isMark = kind === "file" && forksOfAcceptedKey(key) !== undefined;
+    const isReceipt = kind === "file" && forksOfAcceptedKey(key) !== undefined;
     const owner = present.get(repoId);
     const hasEnded = incarnations.get(repoId)?.state === "ended";
-    if (!isMark) found.push(oid);
-    if (own.repoIds.has(repoId) || (own.ancestors.has(repoId) && hasEnded)) (isMark ? markKeys : contentKeys).push(key);
-    else if (!isMark) {
+    if (!isReceipt) found.push(oid);
+    if (own.repoIds.has(repoId) || (own.ancestors.has(repoId) && hasEnded)) (isReceipt ? receiptKeys : contentKeys).push(key);
+    else if (!isReceipt) {
       const keepers = owner ? [owner] : [...present.values()].filter(({ ancestors }) => ancestors.includes(repoId));
       for (const { path } of keepers) holders.push(path);
       if (keepers.length === 0) strayKeys.push(key);
     }
   }
-  return { found, contentKeys, markKeys, holders, strayKeys };
+  return { found, contentKeys, receiptKeys, holders, strayKeys };
 }
 
 /** An artifact in the store. */

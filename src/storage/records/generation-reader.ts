@@ -7,12 +7,12 @@ import { decodeGeneration, generationLimits, newestRecordFormat } from "./genera
 import { decodeRepositoryPath, encodeRepositoryPath, generationsPrefix, slotKey, slotOfKey } from "./keys.ts";
 
 /**
- * How many slots a probe reads at once, round by round. Most readers are current or one generation behind. One that is further behind than
+ * How many slots a lookup reads at once, round by round. Most readers are current or one generation behind. One that is further behind than
  * all rounds reach lists the newest slot.
  */
 const slotsPerRound = [1, 1, 6];
-/** A call waits for another one's probe only beyond this many concurrent probes of one repository. */
-const maxConcurrentProbes = 16;
+/** A call waits for another one's lookup only beyond this many concurrent lookups of one repository. */
+const maxConcurrentLookups = 16;
 
 export interface GenerationReaderOptions {
   /** Maximum number of repositories whose newest known generation is cached in memory. Default 10,000. */
@@ -44,10 +44,10 @@ export class GenerationReader {
   readonly #known: LRUCache<string, Generation>;
   /** When the known generation of a path was last seen to be the newest. */
   readonly #confirmedMs: LRUCache<string, number>;
-  readonly #probes: Coalescer<Generation | undefined>;
+  readonly #lookups: Coalescer<Generation | undefined>;
 
   constructor(options: GenerationReaderOptions, deps: GenerationReaderDeps) {
-    this.#probes = new Coalescer({ gathered: deps.gathered, maxRunning: maxConcurrentProbes });
+    this.#lookups = new Coalescer({ gathered: deps.gathered, maxRunning: maxConcurrentLookups });
     this.#store = deps.store;
     this.#clock = deps.clock;
     this.#confirmedMs = new LRUCache({ max: options.knownGenerations });
@@ -94,7 +94,7 @@ export class GenerationReader {
    * Errors: `store_unavailable`, `corrupt`, `failed_precondition`.
    */
   newest(path: string, signal: AbortSignal): Promise<Generation | undefined> {
-    return this.#probes.run(path, signal, (shared) => this.#probe(path, shared));
+    return this.#lookups.run(path, signal, (shared) => this.#lookUp(path, shared));
   }
 
   /** The record in a slot; undefined if the slot is empty. Errors: `store_unavailable`, `corrupt`, `failed_precondition`. */
@@ -144,7 +144,7 @@ export class GenerationReader {
     return generation;
   }
 
-  async #probe(path: string, signal: AbortSignal): Promise<Generation | undefined> {
+  async #lookUp(path: string, signal: AbortSignal): Promise<Generation | undefined> {
     const known = this.#known.get(path);
     const { newest, isCurrent } = known ? await this.#follow(known, signal) : { newest: undefined, isCurrent: false };
     if (isCurrent) {

@@ -36,19 +36,19 @@ export const copyStatePrefix = "copy/";
 /** The prefix of the hooks' outbox: pushes of which hooks have yet to be notified. */
 export const outboxPrefix = "notices/";
 
-/** The prefix of the marks of read leases. */
+/** The prefix of the flags of read leases. */
 export const leasesPrefix = "leases/";
 
-/** The key of an empty, permanent mark: a lease was `revoked`, or it has `ended`, so that its holder no longer serves reads under it. */
-export function leaseMarkKey(leaseId: string, mark: "revoked" | "ended"): string {
-  return `${leasesPrefix}${leaseId}/${mark}`;
+/** The key of an empty, permanent flag: a lease was `revoked`, or it has `ended`, so that its holder no longer serves reads under it. */
+export function leaseFlagKey(leaseId: string, flag: "revoked" | "ended"): string {
+  return `${leasesPrefix}${leaseId}/${flag}`;
 }
 
 /** The prefix of the change marks. Each is an empty object, named `<poolId>.<16 random hex digits>`, and `.K` if it names a repository. */
 export const changeMarksPrefix = "changed/";
 
-/** The prefix of the pass marks. Each is an empty object, named `<shard>.<time of its last full pass in milliseconds>`. */
-export const passMarksPrefix = "full-pass/";
+/** The prefix of the checkpoints. Each is an empty object, named `<shard>.<time of its last full pass in milliseconds>`. */
+export const checkpointsPrefix = "full-pass/";
 
 /** The prefix of the revoked tokens. Each is an empty object, named `<expiry in seconds>.<SHA-256 of the token>`. */
 export const revokedTokensPrefix = "revoked-tokens/";
@@ -141,19 +141,19 @@ export function forkMarkersPrefix(poolId: string): string {
   return `${poolsPrefix}${poolId}/f/`;
 }
 
-/** The prefix of the end marks of a pool. It is outside `poolsPrefix`, so that a sweep does not visit pools that hold nothing else. */
-export function endMarksPrefix(poolId: string): string {
+/** The prefix of the tombstones of a pool. It is outside `poolsPrefix`, so that a sweep does not visit pools that hold nothing else. */
+export function tombstonesPrefix(poolId: string): string {
   return `ended/${poolId}/`;
 }
 
 /**
- * The prefix of the purge marks of a pool. A repository id follows, and the object's timestamp says when that incarnation was last purged.
+ * The prefix of the purge times of a pool. A repository id follows, and the object's timestamp says when that incarnation was last purged.
  */
-export function purgeMarksPrefix(poolId: string): string {
+export function purgeTimesPrefix(poolId: string): string {
   return `purged/${poolId}/`;
 }
 
-/** The last segment of the key of a marker, a fork marker or an end mark. */
+/** The last segment of the key of a marker, a fork marker or a tombstone. */
 export function markerName({ repoId, n, encodedPath }: MarkerParts): string {
   return `${repoId}.${n}.${encodedPath}`;
 }

@@ -5,16 +5,16 @@ import type { GenerationReader } from "./generation-reader.ts";
 import { firstOfIncarnation } from "./incarnation-span.ts";
 import {
   encodeRepositoryPath,
-  endMarksPrefix,
   forkMarkersPrefix,
   type MarkerParts,
   markerName,
   markersPrefix,
   parseMarkerName,
+  tombstonesPrefix,
 } from "./keys.ts";
 
 /** An incarnation of a repository as a member of a pool. */
-export interface MarkedIncarnation extends MarkerParts {
+export interface IncarnationMarker extends MarkerParts {
   readonly poolId: string;
 }
 
@@ -22,7 +22,7 @@ export interface MarkedIncarnation extends MarkerParts {
  * The markers that an incarnation has until it ends. A fork has two: it uses files that carry the id of its source, so nothing else in the
  * pool would show that it exists if its only marker were lost.
  */
-export function markerKeys(incarnation: MarkedIncarnation, isFork: boolean): readonly string[] {
+export function markerKeys(incarnation: IncarnationMarker, isFork: boolean): readonly string[] {
   return markerPrefixes(incarnation.poolId, isFork).map((prefix) => prefix + markerName(incarnation));
 }
 
@@ -33,20 +33,20 @@ export async function writeMarkers(store: ObjectStore, keys: readonly string[], 
 }
 
 /**
- * Replaces the markers of an incarnation that needs no files any more, or that never began, with its end mark. The mark is permanent, so
+ * Replaces the markers of an incarnation that needs no files any more, or that never began, with its tombstone. That is permanent, so
  * that a collector can attribute the incarnation's files however late they arrive or become garbage.
  */
-export async function markEnded(
+export async function writeTombstone(
   store: ObjectStore,
-  incarnation: MarkedIncarnation,
+  incarnation: IncarnationMarker,
   markers: readonly string[],
   signal: AbortSignal,
 ): Promise<void> {
-  await store.put(endMarksPrefix(incarnation.poolId) + markerName(incarnation), new Uint8Array(), signal);
+  await store.put(tombstonesPrefix(incarnation.poolId) + markerName(incarnation), new Uint8Array(), signal);
   await Promise.all(markers.map((key) => store.delete(key, signal)));
 }
 
-/** Finds the marker, fork marker or end mark of an incarnation, by the prefix of that kind. */
+/** Finds the marker, fork marker or tombstone of an incarnation, by the prefix of that kind. */
 export async function findMarker(
   store: ObjectStore,
   prefix: string,

@@ -39,8 +39,8 @@ async function readOrCreate(store: ObjectStore, key: string, choose: () => strin
   if (found !== undefined) return found;
   const result = await store.createIfAbsent(key, Buffer.from(`${choose()}\n`), signal);
   // Another node may have been first, so the stored id applies, whatever the outcome of this write.
-  const settled = await read(store, key, signal);
-  if (settled !== undefined) return settled;
+  const stored = await read(store, key, signal);
+  if (stored !== undefined) return stored;
   const answer = result.outcome === "unknown" ? result.detail : result.outcome;
   throw new CodedError("store_unavailable", "an id could not be recorded in the object store", { key, answer, transient: true });
 }

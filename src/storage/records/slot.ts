@@ -11,7 +11,7 @@ const maxBackoffMs = 1000;
 /** What a slot write owes to the holders of read leases. */
 export interface SlotLeases {
   /** Resolves when none of `holders` serves generation `n` from memory. Errors: `store_unavailable`, the signal's reason. */
-  settle(path: string, n: number, holders: readonly Lease[], signal: AbortSignal): Promise<void>;
+  clearHolders(path: string, n: number, holders: readonly Lease[], signal: AbortSignal): Promise<void>;
   /** Call this before the record is sent, and the result once the write has ended. */
   expectGrant(generation: Generation): (isWon: boolean) => void;
 }
@@ -48,7 +48,7 @@ export type SlotOutcome =
   | { readonly outcome: "unresolved"; readonly error: unknown };
 
 /**
- * Settles the holders of the previous generation, then tries to write a record to its slot until the slot's owner is known. After any
+ * Clears the holders of the previous generation, then tries to write a record to its slot until the slot's owner is known. After any
  * outcome but "created" it reads the slot, which may hold this very record: an earlier attempt may have written it although its response
  * was lost. While the slot is empty or unreadable, it retries with the same bytes and slot. Never rejects.
  */
@@ -56,7 +56,7 @@ export async function fillSlot(deps: SlotDeps, record: SlotRecord, signal: Abort
   const { generation, baseHolders } = record;
   const previous = deps.reader.known(generation.path);
   try {
-    if (baseHolders.length > 0) await deps.leases.settle(generation.path, generation.n - 1, baseHolders, signal);
+    if (baseHolders.length > 0) await deps.leases.clearHolders(generation.path, generation.n - 1, baseHolders, signal);
   } catch (error) {
     return { outcome: "refused", error };
   }

@@ -23,14 +23,14 @@ export async function checkChain(
 ): Promise<Findings & { readonly generations: number }> {
   const found: Findings[] = [];
   let later: Generation | undefined = newest;
-  // A restore or a removal settles which of two diverged generations applies.
-  let isSettled = false;
+  // A restore or a removal decides which of two diverged generations applies.
+  let isDecided = false;
   const oldest = Math.max(1, newest.n - checkedGenerations + 1);
   for (let n = newest.n - 1; n >= oldest; n--) {
-    isSettled ||= later !== undefined && replacesContent(later);
+    isDecided ||= later !== undefined && replacesContent(later);
     const slot = await readStoredSlot(newest.path, n, deps, signal);
     if (slot.state !== "valid") found.push(await checkUnreadable(slot, n, later, repair, deps, signal));
-    else if (later && !isSettled && slot.generation.digest !== later.parentDigest) found.push(diverged(n));
+    else if (later && !isDecided && slot.generation.digest !== later.parentDigest) found.push(diverged(n));
     later = slot.state === "valid" ? slot.generation : undefined;
   }
   return { ...mergeFindings(found), generations: newest.n - oldest + 1 };
@@ -52,8 +52,8 @@ async function checkUnreadable(
   signal: AbortSignal,
 ): Promise<Findings> {
   if (slot.state === "damaged") {
-    const isMarkedLost = isPlaceholder(slot.bytes) || slot.digest === later?.parentDigest;
-    if (isMarkedLost) return noFindings;
+    const isDeclaredLost = isPlaceholder(slot.bytes) || slot.digest === later?.parentDigest;
+    if (isDeclaredLost) return noFindings;
   }
   return await repairable(`generation ${n} is ${slot.state} (${slot.key})`, repair, async () => {
     if (slot.state === "damaged") await store.put(slot.key, Buffer.concat([placeholder, slot.bytes]), signal);

@@ -27,14 +27,14 @@ async function objectProblems(
   store: ObjectStore,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const { present, marks } = await listObjects(incarnation, store, signal);
+  const { present, receipts } = await listObjects(incarnation, store, signal);
   const problems: string[] = [];
-  for (const [oid, mark] of marks) {
+  for (const [oid, receipt] of receipts) {
     if (present.has(oid)) continue;
     // The content of a running upload may have arrived after the listing had passed its key.
-    const key = mark.slice(0, mark.lastIndexOf("."));
+    const key = receipt.slice(0, receipt.lastIndexOf("."));
     if (await findObject(store, key, signal)) continue;
-    problems.push(`LFS object ${oid} is lost: push it again with git lfs push --all, or delete ${mark} from the store to give it up`);
+    problems.push(`LFS object ${oid} is lost: push it again with git lfs push --all, or delete ${receipt} from the store to give it up`);
   }
   for (const [oid, key] of content ? present : []) {
     if ((await digestOfObject(store, key, signal)) === oid) continue;
@@ -43,14 +43,14 @@ async function objectProblems(
   return problems;
 }
 
-/** By object id: the key that a download reads, and a mark which proves that the repository had the object. */
+/** By object id: the key that a download reads, and a receipt which proves that the repository had the object. */
 async function listObjects(
   incarnation: Generation,
   store: ObjectStore,
   signal: AbortSignal,
-): Promise<{ readonly present: ReadonlyMap<string, string>; readonly marks: ReadonlyMap<string, string> }> {
+): Promise<{ readonly present: ReadonlyMap<string, string>; readonly receipts: ReadonlyMap<string, string> }> {
   const present = new Map<string, string>();
-  const marks = new Map<string, string>();
+  const receipts = new Map<string, string>();
   const ancestors = await readInheritance(store, incarnation, signal).catch(ifDamaged([]));
   for (const { repoId, fork } of [{ repoId: incarnation.repoId, fork: Number.POSITIVE_INFINITY }, ...ancestors]) {
     const owner = { poolId: incarnation.poolId, repoId };
@@ -59,11 +59,11 @@ async function listObjects(
       const [oid = ""] = key.slice(key.lastIndexOf("/") + 1).split(".");
       const forks = forksOfAcceptedKey(key);
       if (forks === undefined ? repoId !== incarnation.repoId : forks >= fork) continue;
-      if (forks !== undefined) marks.set(oid, key);
+      if (forks !== undefined) receipts.set(oid, key);
       if (!present.has(oid) && keys.has(lfsObjectKey(owner, oid))) present.set(oid, lfsObjectKey(owner, oid));
     }
   }
-  return { present, marks };
+  return { present, receipts };
 }
 
 async function checkLocks(incarnation: Generation, repair: boolean, deps: RecordChainDeps, signal: AbortSignal): Promise<Findings> {

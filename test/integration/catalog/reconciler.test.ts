@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
 import { Reconciler, type ReconcilerDeps, type ReconcilerOptions, type RepositorySource } from "../../../src/catalog/index.ts";
-import { claimMark } from "../../../src/catalog/reconcile/mark.ts";
+import { tryAcquireLease } from "../../../src/catalog/reconcile/lease.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { HeldClock } from "../../support/base/held-clock.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
@@ -126,7 +126,7 @@ test("only one of many nodes compares, once per reason", async () => {
 });
 
 test("of two nodes that both find a comparison due, only one gets the lease", async () => {
-  const claim = (holder: string) => claimMark(scene.database, { clusterId, holder, leaseMs: 3_600_000 }, neverAborted);
+  const claim = (holder: string) => tryAcquireLease(scene.database, { clusterId, holder, leaseMs: 3_600_000 }, neverAborted);
   expect([await claim("n1"), await claim("n2")]).toEqual([true, false]);
 });
 

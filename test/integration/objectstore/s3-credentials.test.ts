@@ -2,7 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
-import { openObjectStore, probeStore } from "../../../src/objectstore/index.ts";
+import { openObjectStore, selfTestStore } from "../../../src/objectstore/index.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
@@ -67,7 +67,7 @@ test("refused credentials are an outage that names them, never an empty or a rea
   const problem = "the object store does not know this node's access key; check the key and the endpoint";
   await expect(s3.store.get("a", 1, neverAborted)).rejects.toMatchObject({ code: "store_unavailable", message: problem });
   expect(s3.store.lastError).toBe(problem);
-  const health = await probeStore({ store: s3.store, ...deps }, { probeTimeoutMs: 10_000 }, neverAborted);
+  const health = await selfTestStore({ store: s3.store, ...deps }, { selfTestTimeoutMs: 10_000 }, neverAborted);
   expect(health).toMatchObject({ state: "unproven", message: expect.stringContaining("403 InvalidAccessKeyId") });
 });
 

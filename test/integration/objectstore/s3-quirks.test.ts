@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
-import { openObjectStore, probeStore } from "../../../src/objectstore/index.ts";
+import { openObjectStore, selfTestStore } from "../../../src/objectstore/index.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
 import { objectStoreCompliance } from "../../compliance/object-store.ts";
 import { runStoreScenario } from "../../compliance/store-scenario.ts";
@@ -47,7 +47,7 @@ test("throttling does not hide that a store ignores If-None-Match", async () => 
   const fault = (method: string) => (method !== "PUT" ? undefined : [1, 3].includes(++puts) ? "ignoreCondition" : "error429");
   await using front = await startS3Front({ store: new MemoryObjectStore(), fault });
   await using store = await openObjectStore(front.url, deps);
-  expect(await probeStore({ ...deps, store }, { probeTimeoutMs: 10_000 }, neverAborted)).toMatchObject({ state: "read_only" });
+  expect(await selfTestStore({ ...deps, store }, { selfTestTimeoutMs: 10_000 }, neverAborted)).toMatchObject({ state: "read_only" });
 });
 
 test("an error in a response with status 200 is an error, also if a newline follows it", async () => {

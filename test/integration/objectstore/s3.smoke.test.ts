@@ -2,7 +2,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
-import { type ManagedStoreOptions, openObjectStore, probeStore, redactStoreUrl } from "../../../src/objectstore/index.ts";
+import { type ManagedStoreOptions, openObjectStore, redactStoreUrl, selfTestStore } from "../../../src/objectstore/index.ts";
 import { createMetrics, noMetrics } from "../../../src/observability/index.ts";
 import type { Pack } from "../../../src/storage/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
@@ -145,31 +145,31 @@ test.each([
   expect(systemClock.monotonic() - startedMs).toBeGreaterThan(900);
 });
 
-test("a store that answers 501 to checksum headers and trailers passes the probe and stores files", async () => {
+test("a store that answers 501 to checksum headers and trailers passes the self-test and stores files", async () => {
   await using s3 = await setUp({ refuseChecksums: true });
   await using dir = await tempDir();
   const { packFile } = await localPack(dir.path, "one");
   await s3.store.put("file", { file: packFile, sizeBytes: 8 }, neverAborted);
   expect(text(await s3.store.get("file", 8, neverAborted))).toBe("pack one");
-  const health = await probeStore({ store: s3.store, ...deps }, { probeTimeoutMs: 10_000 }, neverAborted);
+  const health = await selfTestStore({ store: s3.store, ...deps }, { selfTestTimeoutMs: 10_000 }, neverAborted);
   expect(health).toEqual({ state: "proven", message: "" });
 });
 
-test("a bucket that ignores If-None-Match fails the probe for writes, with the reason", async () => {
+test("a bucket that ignores If-None-Match fails the self-test for writes, with the reason", async () => {
   await using s3 = await setUp();
   s3.setAlways("ignoreCondition");
-  const health = await probeStore({ store: s3.store, ...deps }, { probeTimeoutMs: 10_000 }, neverAborted);
+  const health = await selfTestStore({ store: s3.store, ...deps }, { selfTestTimeoutMs: 10_000 }, neverAborted);
   expect(health).toMatchObject({ state: "read_only", message: expect.stringContaining("If-None-Match") });
 });
 
-test("the probe calls an unreachable bucket unproven, and one that refuses the credentials read-only", async () => {
+test("the self-test calls an unreachable bucket unproven, and one that refuses the credentials read-only", async () => {
   const nowhere = await openObjectStore("s3://bucket?endpoint=http://127.0.0.1:9", deps, { maxAttempts: 1 });
-  const withoutCredentials = await probeStore({ store: nowhere, ...deps }, { probeTimeoutMs: 5000 }, neverAborted);
+  const withoutCredentials = await selfTestStore({ store: nowhere, ...deps }, { selfTestTimeoutMs: 5000 }, neverAborted);
   expect(withoutCredentials.state).toBe("unproven");
   await nowhere[Symbol.asyncDispose]();
   await using s3 = await setUp();
   s3.setAlways("error403");
-  const refused = await probeStore({ store: s3.store, ...deps }, { probeTimeoutMs: 5000 }, neverAborted);
+  const refused = await selfTestStore({ store: s3.store, ...deps }, { selfTestTimeoutMs: 5000 }, neverAborted);
   expect(refused).toMatchObject({ state: "read_only", message: expect.stringContaining("403 AccessDenied") });
 });
 

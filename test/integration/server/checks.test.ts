@@ -2,7 +2,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { markDataDir } from "../../../src/cluster/state/cluster-id-file.ts";
+import { recordClusterId } from "../../../src/cluster/state/cluster-id-file.ts";
 import { loadConfig } from "../../../src/config/index.ts";
 import { describeHttpAccess } from "../../../src/server/describe-access.ts";
 import { runChecks } from "../../../src/server/index.ts";
@@ -37,7 +37,7 @@ test("a node that has served a cluster and finds an empty store is told the stor
   await using dir = await tempDir();
   const [store, data] = [join(dir.path, "store"), join(dir.path, "node")];
   await mkdir(data);
-  markDataDir(data, "some-cluster");
+  recordClusterId(data, "some-cluster");
   const [, check] = await checksOf({ "object-storage": pathToFileURL(store).href, "data-dir": data });
   const message = `${pathToFileURL(store).href}: the object store's directory holds no cluster; is its disk mounted?`;
   expect(check).toEqual({ name: "object_storage", ok: false, message });

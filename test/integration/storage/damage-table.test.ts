@@ -49,12 +49,12 @@ const table: Record<string, Row> = {
   "a marker": { ...always("marker", harmless), delete: repaired(), key: () => keyOf("marker", source.repoId) },
   "a fork's first marker": { ...always("marker", harmless), delete: repaired(), key: () => keyOf("marker", fork.repoId) },
   "a fork's second marker": { ...always("fork marker", harmless), delete: repaired() },
-  "an end mark": always("end mark", harmless),
-  "a purge mark": always("purge mark", harmless),
+  "a tombstone": always("tombstone", harmless),
+  "a purge time": always("purge time", harmless),
   "the mark of the marker check": always("markers-checked", harmless),
   "an LFS object": always("LFS object", reported("lfs", "fork's lfs")),
-  // Without its mark, an object looks like an interrupted upload, which forks do not inherit.
-  "an LFS mark": { ...always("LFS mark", harmless), delete: { fails: ["fork's lfs"], fsck: "nothing" } },
+  // Without its receipt, an object looks like an interrupted upload, which forks do not inherit.
+  "an LFS receipt": { ...always("LFS receipt", harmless), delete: { fails: ["fork's lfs"], fsck: "nothing" } },
   "an LFS fork record": always("LFS fork record", harmless),
   "a fork's LFS inheritance": always("LFS inheritance", repaired("fork's lfs")),
   "the LFS locks": { ...always("LFS locks", repaired("locks")), delete: harmless },
@@ -68,9 +68,9 @@ const otherKinds: readonly KeyKind[] = [
   "copy state",
   "notice",
   "revoked token",
-  "lease mark",
+  "lease flag",
   "change mark",
-  "pass mark",
+  "checkpoint",
 ];
 
 let scene: DamageScene;
@@ -122,11 +122,10 @@ test("the table covers every kind of key", () => {
     .flatMap((file) => readFileSync(join(dir, file), "utf8").match(/(?<=^export (?:const|function) )\w+(?:Key|Prefix)\b/gm) ?? [])
     .filter((name) => !/^parse|Of[A-Z]/.test(name));
   expect(builders.sort().join(" ")).toBe(
-    "acceptedKey artifactKey artifactsPrefix attachmentKey attachmentsPrefix changeMarksPrefix contentsPrefix copyStatePrefix " +
-      "endMarksPrefix forkMarkersPrefix forksPrefix " +
-      "generationsPrefix incarnationPrefix inheritanceKey leaseMarkKey leasesPrefix lfsLocksPrefix lfsObjectKey lfsPrefix lfsUploadsPrefix " +
-      "markersCheckedKey markersPrefix outboxPrefix passMarksPrefix poolsPrefix purgeMarksPrefix " +
-      "repositoriesPrefix revokedTokensPrefix slotKey urlSecretKey",
+    "acceptedKey artifactKey artifactsPrefix attachmentKey attachmentsPrefix changeMarksPrefix checkpointsPrefix contentsPrefix " +
+      "copyStatePrefix forkMarkersPrefix forksPrefix generationsPrefix incarnationPrefix inheritanceKey leaseFlagKey leasesPrefix " +
+      "lfsLocksPrefix lfsObjectKey lfsPrefix lfsUploadsPrefix markersCheckedKey markersPrefix outboxPrefix poolsPrefix " +
+      "purgeTimesPrefix repositoriesPrefix revokedTokensPrefix slotKey tombstonesPrefix urlSecretKey",
   );
 });
 

@@ -21,8 +21,8 @@ import {
   changeMarkFormat,
   leaseFormat,
   newestRecordFormat,
-  type ProbedRepositoryStorage,
   ReadLeases,
+  type StoredRepositories,
   SweepMarks,
 } from "../../../src/storage/index.ts";
 import { provenStorage, withChangeMarks } from "../../support/storage/scratch-storage.ts";
@@ -51,7 +51,7 @@ const metaCodec = messageCodec<NodeMeta, NodeMeta__Output>("gitaly_gossip.v1.Nod
 
 /** The release before read leases knows nothing of holders. */
 class NoRecalls extends ReadLeases {
-  override async settle(): Promise<void> {}
+  override async clearHolders(): Promise<void> {}
 }
 
 /** One process with the real membership, routing, storage, leases, maintenance and hook delivery. Git and gRPC are left out. */
@@ -61,7 +61,7 @@ export class ClusterNode {
   readonly views: MemberViews;
   readonly membership: Membership;
   readonly leases: ReadLeases;
-  readonly storage: ProbedRepositoryStorage;
+  readonly storage: StoredRepositories;
   readonly hooks: PushHooks;
   /** Runs operations on this node, and checks their results. */
   readonly client: Client;

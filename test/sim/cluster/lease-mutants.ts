@@ -76,8 +76,8 @@ export const leaseMutants: readonly Mutant[] = [
     edits: [
       edit(
         "create-repository-storage.ts",
-        "await this.#leasedReads.probe(",
-        "this.leased(path)?.generation ?? await this.#leasedReads.probe(",
+        "await this.#leasedReads.lookUp(",
+        "this.leased(path)?.generation ?? await this.#leasedReads.lookUp(",
       ),
     ],
   },

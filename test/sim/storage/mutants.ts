@@ -248,14 +248,14 @@ export const mutants: readonly Mutant[] = [
     edits: [edit("records/markers.ts", "return isFork ?", "return false ?")],
   },
   {
-    title: "markers are deleted without an end mark",
+    title: "markers are deleted without a tombstone",
     theme: "networks",
     seed: 73,
     shows: /stays for ever/,
     edits: [
       edit(
         "records/markers.ts",
-        "await store.put(endMarksPrefix(incarnation.poolId) + markerName(incarnation), new Uint8Array(), signal);",
+        "await store.put(tombstonesPrefix(incarnation.poolId) + markerName(incarnation), new Uint8Array(), signal);",
         "",
       ),
     ],

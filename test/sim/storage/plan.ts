@@ -41,7 +41,7 @@ export interface Plan {
   readonly managed: boolean;
   /** Whether some records are written in the format of an older version. */
   readonly hasOldNodes: boolean;
-  /** Whether the store loses one marker or end mark. */
+  /** Whether the store loses one marker or tombstone. */
   readonly losesMarker: boolean;
   /** Whether clocks violate what read leases assume. Then a leased read may be stale, and nothing else. */
   readonly breaksClocks?: boolean;

@@ -12,7 +12,7 @@ const maxRounds = 8;
 
 /**
  * Stops all nodes, then lets a fresh one work alone: it must be able to write to every repository, and after its collections the store holds
- * exactly what live repositories need. Files of a life whose marker or end mark was lost may stay, if the collector reports them.
+ * exactly what live repositories need. Files of a life whose marker or tombstone was lost may stay, if the collector reports them.
  */
 export async function recover(world: World): Promise<void> {
   const { random, schedule, ledger, objects } = world;

@@ -92,7 +92,7 @@ async function age({ world, node }: Client, path: string): Promise<void> {
   }
   await node.storage.collect(poolId, { atOnce: true }, world.signal);
   // As after a sweep: only the history's own writes can make the pool due again.
-  if (!(await node.storage.sweepPool(poolId, () => world.schedule.nowMs, world.signal)).isSettled) return;
+  if (!(await node.storage.sweepPool(poolId, () => world.schedule.nowMs, world.signal)).isClean) return;
   for (const key of world.objects.keys()) if (key.startsWith(changeMarksPrefix)) world.objects.delete(key);
 }
 

@@ -1,6 +1,6 @@
 import { CodedError, type Random, sharedAbortController } from "../../../src/base/index.ts";
 import type { LocalPack } from "../../../src/refs/index.ts";
-import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
+import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
 import type { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { Coverage } from "./coverage.ts";
 import { Ledger } from "./ledger.ts";
@@ -15,7 +15,7 @@ export const hourMs = 3_600_000;
 
 export interface SimNode {
   readonly process: SimProcess;
-  readonly storage: ProbedRepositoryStorage;
+  readonly storage: StoredRepositories;
 }
 
 /** One history's store, and what the test knows about it and its clients. */
@@ -34,7 +34,7 @@ export class Scene {
   readonly faults: StoreFaults = { failure: 0, delay: 0, silence: false };
   readonly objects: MemoryObjectStore["objects"];
   readonly keepMs: number;
-  /** The key of the marker or end mark that the store has lost. */
+  /** The key of the marker or tombstone that the store has lost. */
   lostMarker: string | undefined;
   /** Lines of the trace, if somebody wants to read it. */
   readonly lines: string[] | undefined;

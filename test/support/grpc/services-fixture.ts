@@ -289,7 +289,7 @@ export class ServicesFixture {
       recentArtifacts: notFaked,
       purge: {
         poolsOf: notFaked,
-        mark: notFaked,
+        recordPurge: notFaked,
         artifacts: notFaked,
         fetch: notFaked,
         deleteLfsObjects: notFaked,

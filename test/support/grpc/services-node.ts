@@ -22,9 +22,9 @@ import {
 import {
   createRepositoryStorage,
   openPublicObjects,
-  type ProbedRepositoryStorage,
   type PublicObjects,
   type RepositoryStorage,
+  type StoredRepositories,
 } from "../../../src/storage/index.ts";
 import type { TaskMonitor } from "../../../src/tasks/index.ts";
 import { startSmartHttpFront } from "../repository/smart-http-front.ts";
@@ -55,7 +55,7 @@ export async function startServicesNode(
   dir: string,
   name = "n1",
   change: {
-    storage?: (storage: ProbedRepositoryStorage) => ProbedRepositoryStorage;
+    storage?: (storage: StoredRepositories) => StoredRepositories;
     clock?: Clock;
     /** Default: each client gets an answer of its own, so that each clone shows the present packs. */
     fetches?: Partial<SharedFetchesOptions>;
@@ -72,7 +72,7 @@ export async function startServicesNode(
 ): Promise<ServicesNode> {
   const store = await openObjectStore(pathToFileURL(join(dir, "objects")).href, shared);
   const probed = createRepositoryStorage({ writer: name }, { ...shared, store });
-  await probed.probe(neverAborted);
+  await probed.selfTest(neverAborted);
   const storage = change.storage?.(probed) ?? probed;
   const cacheDir = join(dir, `cache-${name}`);
   const cache = await createRepositoryCache({ dir: cacheDir, minFreeBytes: 0 }, { ...shared, clock: change.clock ?? systemClock, storage });

@@ -2,10 +2,10 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
 import {
   type Generation,
-  type ProbedRepositoryStorage,
   ReadLeases,
   type Recall,
   type RepositoryStorageOptions,
+  type StoredRepositories,
 } from "../../../src/storage/index.ts";
 import { SimClock } from "../base/sim-clock.ts";
 import { simRandom } from "../base/sim-random.ts";
@@ -17,7 +17,7 @@ export interface LeaseNode {
   readonly clock: SimProcess;
   readonly store: MemoryObjectStore;
   readonly leases: ReadLeases;
-  readonly storage: ProbedRepositoryStorage;
+  readonly storage: StoredRepositories;
   readonly metrics: ReturnType<typeof createMetrics>;
   isOwner: boolean;
   /** What becomes of the recalls that other nodes send to it. */

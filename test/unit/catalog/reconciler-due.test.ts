@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import type { ReconcileMark } from "../../../src/catalog/reconcile/mark.ts";
+import type { ReconcileLease } from "../../../src/catalog/reconcile/lease.ts";
 import { isDue } from "../../../src/catalog/reconcile/reconciler.ts";
 
-const whole: ReconcileMark = {
+const whole: ReconcileLease = {
   ...{ clusterId: "c", held: false, unfinished: false, startedAgeMs: 5000, finishedAgeMs: 4000, empty: false },
 };
-const dueFor = (mark: Partial<ReconcileMark>, askedAgeMs = 6000) =>
+const dueFor = (mark: Partial<ReconcileLease>, askedAgeMs = 6000) =>
   isDue({ ...whole, ...mark }, { intervalMs: 10_000, lookIntervalMs: 3000 }, askedAgeMs);
 
 test("a catalog that was compared recently is not due", () => {

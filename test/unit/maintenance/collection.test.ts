@@ -19,7 +19,7 @@ function garbageSweep(clock: SimClock, broken: readonly string[] = []) {
     sweepPool: async (poolId: string) => {
       collected.push(poolId);
       if (broken.includes(poolId)) throw new CodedError("corrupt", "a record is damaged");
-      return { deleted: 1, deletedBytes: 10, heldBack: 0, unaccounted: 2, isSettled: true, lacksChecksums: false };
+      return { deleted: 1, deletedBytes: 10, heldBack: 0, unaccounted: 2, isClean: true, lacksChecksums: false };
     },
   };
   const isMine = (poolId: string) => poolId.startsWith("a");

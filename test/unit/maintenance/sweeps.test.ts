@@ -19,7 +19,7 @@ function expiry(remove: (path: string) => Promise<void>) {
 }
 
 const addChecksums = async () => 0;
-const settled = { deleted: 0, deletedBytes: 0, heldBack: 0, unaccounted: 0, isSettled: true, lacksChecksums: false };
+const settled = { deleted: 0, deletedBytes: 0, heldBack: 0, unaccounted: 0, isClean: true, lacksChecksums: false };
 const intervals = { intervalMs: 1, fullPassIntervalMs: 1 };
 
 test("an expired repository that cannot be removed does not keep the others", async () => {

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { CodedError, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
-import { type ListRequest, type ObjectStore, probeStore } from "../../../src/objectstore/index.ts";
+import { type ListRequest, type ObjectStore, selfTestStore } from "../../../src/objectstore/index.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { provenStorage } from "../../support/storage/scratch-storage.ts";
 
 const probe = (store: ObjectStore) =>
-  probeStore({ store, clock: systemClock, random: systemRandom }, { probeTimeoutMs: 10_000 }, neverAborted);
+  selfTestStore({ store, clock: systemClock, random: systemRandom }, { selfTestTimeoutMs: 10_000 }, neverAborted);
 
-test("a store that keeps the contract is proven, and the probe leaves nothing behind", async () => {
+test("a store that keeps the contract is proven, and the self-test leaves nothing behind", async () => {
   const store = new MemoryObjectStore();
   expect(await probe(store)).toEqual({ state: "proven", message: "" });
   expect(store.requests.length).toBeGreaterThan(20);
@@ -19,7 +19,7 @@ test("a store that ignores If-None-Match is read-only, with the reason", async (
   const health = await probe(store);
   expect(health).toMatchObject({ state: "read_only", code: "store_refuses_writes", message: expect.stringContaining("If-None-Match") });
   await using storage = provenStorage(store);
-  await storage.probe(neverAborted);
+  await storage.selfTest(neverAborted);
   await expect(storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted)).rejects.toMatchObject({
     code: "store_refuses_writes",
     message: expect.stringContaining("If-None-Match"),
@@ -49,7 +49,7 @@ test("a store on a read-only medium is read-only, with its answer", async () => 
   });
 });
 
-test("a store that calls a new key occupied is read-only, unless the key holds the probe's own write", async () => {
+test("a store that calls a new key occupied is read-only, unless the key holds the self-test's own write", async () => {
   const store = new MemoryObjectStore();
   const create = store.createIfAbsent.bind(store);
   let applied = true;
@@ -94,18 +94,18 @@ test("a store that cannot be reached, or loses answers, is unproven and can be t
   let down = true;
   const store = new MemoryObjectStore({ intercept: () => (down ? "dropped" : undefined) });
   await using storage = provenStorage(store);
-  expect(await storage.probe(neverAborted)).toMatchObject({ state: "unproven", code: "store_unavailable" });
+  expect(await storage.selfTest(neverAborted)).toMatchObject({ state: "unproven", code: "store_unavailable" });
   await expect(storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted)).rejects.toMatchObject({
     code: "store_unavailable",
   });
   down = false;
-  expect(await storage.probe(neverAborted)).toEqual({ state: "proven", message: "" });
+  expect(await storage.selfTest(neverAborted)).toEqual({ state: "proven", message: "" });
   expect(storage.health.state).toBe("proven");
 });
 
 test("a probe that times out reports the store's last error", async () => {
   const store = Object.assign(new MemoryObjectStore(), { lastError: "the object store throttles requests" });
   store.createIfAbsent = async () => ({ outcome: "unknown", detail: "503 SlowDown", refused: false, pauseMs: 60_000 });
-  const health = await probeStore({ store, clock: systemClock, random: systemRandom }, { probeTimeoutMs: 10 }, neverAborted);
-  expect(health).toMatchObject({ state: "unproven", message: "the probe timed out: the object store throttles requests" });
+  const health = await selfTestStore({ store, clock: systemClock, random: systemRandom }, { selfTestTimeoutMs: 10 }, neverAborted);
+  expect(health).toMatchObject({ state: "unproven", message: "the self-test timed out: the object store throttles requests" });
 });

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { CodedError, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { GarbageSweep } from "../../../src/maintenance/index.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
-import { type Generation, LfsObjects, lfsObjectKey, type ProbedRepositoryStorage } from "../../../src/storage/index.ts";
+import { type Generation, LfsObjects, lfsObjectKey, type StoredRepositories } from "../../../src/storage/index.ts";
 import { artifactsOf } from "../../../src/storage/records/generation.ts";
 import { artifactKey, encodeRepositoryPath, markersCheckedKey, slotKey } from "../../../src/storage/records/keys.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
@@ -13,7 +13,7 @@ import { localPack, provenStorage, push } from "../../support/storage/scratch-st
 const hour = 3_600_000;
 let nowMs: number;
 let store: MemoryObjectStore;
-let storage: ProbedRepositoryStorage;
+let storage: StoredRepositories;
 let dir: Awaited<ReturnType<typeof tempDir>>;
 let names = 0;
 
@@ -119,7 +119,7 @@ test("all repositories are checked for their markers once per store, whatever on
   expect(store.requests.filter(({ key }) => key.startsWith("repos/") && !key.startsWith("repos/p.a/"))).toEqual([]);
 });
 
-describe("the end mark", () => {
+describe("the tombstone", () => {
   async function ended(): Promise<Generation> {
     const repository = await pushedTwice();
     await storage.remove("a", neverAborted);

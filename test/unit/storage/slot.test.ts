@@ -16,7 +16,7 @@ async function nextSlot(store: MemoryObjectStore, clock: Clock = systemClock) {
   const reader = new GenerationReader({ knownGenerations: 10, knownGenerationsBytes: 100_000 }, { store, clock });
   const random = { ...systemRandom, float: () => 0.5 };
   store.requests.splice(0);
-  const leases = { settle: async () => {}, expectGrant: () => () => {} };
+  const leases = { clearHolders: async () => {}, expectGrant: () => () => {} };
   return { record: { ...encodeGeneration(successor(base, by), 1), baseHolders: [] }, deps: { store, reader, leases, clock, random } };
 }
 

@@ -95,7 +95,7 @@ export class LastCommitSearch {
         const before = await contentsOf(tree, namesOf(suspects));
         const changed = suspects.filter(({ name, content }) => before.get(name) !== content);
         for (const entry of changed) remaining.delete(entry);
-        if (changed.length > 0) await this.#settle(commit, changed, before);
+        if (changed.length > 0) await this.#attribute(commit, changed, before);
       }
       next = parents.at(-1);
     }
@@ -123,7 +123,7 @@ export class LastCommitSearch {
   }
 
   /** Entries that seem to differ from those in the first parent either end at `commit`, or continue in a parent that has the same. */
-  async #settle(commit: number, entries: readonly Tracked[], inFirstParent: Contents): Promise<void> {
+  async #attribute(commit: number, entries: readonly Tracked[], inFirstParent: Contents): Promise<void> {
     const parents = this.#graph.parents(commit);
     // A tree can get another id without a changed file, which no filter shows. So the tracked content may be out of date.
     const own = await contentsOf(await this.#readDirectory(commit), namesOf(entries));

@@ -6,7 +6,7 @@ import { encodingOf, withoutLastCharacter } from "./encoding.ts";
 /** The encoding of a larger file is chosen by this much of its start. */
 export const encodingSampleBytes = 1024 * 1024;
 /** Git treats a file as binary if this many leading bytes contain a NUL. */
-const binaryProbeBytes = 8000;
+const binarySniffBytes = 8000;
 const utf32Mark = Buffer.of(0xff, 0xfe, 0, 0);
 
 /**
@@ -20,7 +20,7 @@ export async function fileEncoding(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const sample = start.length < encodingSampleBytes ? start : withoutLastCharacter(start);
-  const hasNul = sample.subarray(0, binaryProbeBytes).includes(0);
+  const hasNul = sample.subarray(0, binarySniffBytes).includes(0);
   // Most files need no lookup. ISO-2022 is ASCII with escape sequences.
   if (!hasNul && isAscii(sample) && !sample.includes(0x1b)) return "utf-8";
   const states = await attributes.of(path, signal);

@@ -70,7 +70,7 @@ async function purgePool(
   storage: StorageHousekeeping,
   signal: AbortSignal,
 ): Promise<PurgedPool> {
-  await storage.purge.mark(pool, signal);
+  await storage.purge.recordPurge(pool, signal);
   const before = await storage.purge.artifacts(pool, signal);
   await indexes.search(pool, before, signal);
   const lfs = await storage.purge.deleteLfsObjects(pool, lfsObjects, signal);
@@ -81,7 +81,7 @@ async function purgePool(
   const strayKeys = [...hits.filter(({ holders }) => holders.length === 0).map(keyOf), ...lfs.strayKeys];
   const unsearched = objects.length === 0 ? [] : packsWithoutIndex(before, after).map(keyOf);
   return {
-    deletedFiles: deleted + lfs.contentKeys.length + lfs.markKeys.length,
+    deletedFiles: deleted + lfs.contentKeys.length + lfs.receiptKeys.length,
     foundLfsObjects: lfs.found,
     holders: [...hits.flatMap(({ holders }) => holders), ...lfs.holders],
     problems: [

@@ -8,7 +8,7 @@ import { type ObjectStore, openFilesystemStore } from "../../../../src/objectsto
 import { uploadFile } from "../../../../src/storage/artifacts/artifacts.ts";
 import { digestOfBytes, type Generation, lfsUploadsPrefix, newestRecordFormat, type Pack } from "../../../../src/storage/index.ts";
 import { encodeGeneration } from "../../../../src/storage/records/generation-codec.ts";
-import { encodeRepositoryPath, purgeMarksPrefix, slotKey } from "../../../../src/storage/records/keys.ts";
+import { encodeRepositoryPath, purgeTimesPrefix, slotKey } from "../../../../src/storage/records/keys.ts";
 import { successor } from "../../../../src/storage/records/successor.ts";
 import { git, runGit } from "../../git/stock-git.ts";
 import { ServerFixture } from "../../server/server-fixture.ts";
@@ -133,7 +133,7 @@ export class DamageScene implements AsyncDisposable {
     await this.#addLargePackFiles(store);
     const source = await newestOf(store);
     await store.put(`${lfsUploadsPrefix(source, lfsObject.oid)}1`, Buffer.from(lfsContent), neverAborted);
-    await store.put(purgeMarksPrefix(source.poolId) + source.repoId, new Uint8Array(), neverAborted);
+    await store.put(purgeTimesPrefix(source.poolId) + source.repoId, new Uint8Array(), neverAborted);
     // A negative retention puts the removed fork past its margin for a restore.
     await collect(store, -3_600_000);
     await this.#writeLast(dir);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
+import { defaultRingTask } from "../../../../src/cluster/membership/default-ring.ts";
 import { type DecidedRing, firstDecided } from "../../../../src/cluster/membership/ring-settings.ts";
-import { defaultRingTask } from "../../../../src/cluster/membership/settle-ring.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
 import { noJitter } from "../../../support/base/sim-random.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isSettledChange, type MonitorNode, serversOfNodes } from "../../../../src/db/discovery/monitor-nodes.ts";
+import { isStableChange, type MonitorNode, serversOfNodes } from "../../../../src/db/discovery/monitor-nodes.ts";
 
 const node = (reportedState: string, goalState = reportedState, health = 1): MonitorNode => ({
   name: "node1",
@@ -50,12 +50,12 @@ const payload = (change: Record<string, unknown> = {}) =>
 const group = { formation: "default", groupId: 0 };
 
 test("notifications in transition, of other groups, and invalid ones are ignored", () => {
-  expect(isSettledChange(payload(), group)).toBe(true);
-  expect(isSettledChange(payload({ health: "bad" }), group)).toBe(true);
-  expect(isSettledChange(payload({ goalState: "draining" }), group)).toBe(false);
-  expect(isSettledChange(payload({ formation: "other" }), group)).toBe(false);
-  expect(isSettledChange(payload({ groupId: 1 }), group)).toBe(false);
-  expect(isSettledChange(payload({ type: "log" }), group)).toBe(false);
+  expect(isStableChange(payload(), group)).toBe(true);
+  expect(isStableChange(payload({ health: "bad" }), group)).toBe(true);
+  expect(isStableChange(payload({ goalState: "draining" }), group)).toBe(false);
+  expect(isStableChange(payload({ formation: "other" }), group)).toBe(false);
+  expect(isStableChange(payload({ groupId: 1 }), group)).toBe(false);
+  expect(isStableChange(payload({ type: "log" }), group)).toBe(false);
   for (const text of [
     "",
     "{",
@@ -66,6 +66,6 @@ test("notifications in transition, of other groups, and invalid ones are ignored
     `"${"x".repeat(9000)}"`,
     payload({ goalState: 1, reportedState: 1 }),
   ]) {
-    expect(isSettledChange(text, group)).toBe(false);
+    expect(isStableChange(text, group)).toBe(false);
   }
 });

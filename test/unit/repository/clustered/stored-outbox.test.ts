@@ -4,7 +4,7 @@ import type { OutboxEntry } from "../../../../src/hooks/index.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
 import type { RefUpdate } from "../../../../src/refs/index.ts";
 import { StoredOutbox } from "../../../../src/repository/clustered/stored-outbox.ts";
-import { createRepositoryStorage, type ProbedRepositoryStorage } from "../../../../src/storage/index.ts";
+import { createRepositoryStorage, type StoredRepositories } from "../../../../src/storage/index.ts";
 import { readAll } from "../../../support/base/read-all.ts";
 import { MemoryObjectStore } from "../../../support/storage/memory-object-store.ts";
 
@@ -15,14 +15,14 @@ const path = "a.git";
 
 let nowMs: number;
 let store: MemoryObjectStore;
-let storage: ProbedRepositoryStorage;
+let storage: StoredRepositories;
 
 beforeEach(async () => {
   nowMs = Date.now();
   store = new MemoryObjectStore({ now: () => nowMs });
   const clock = { ...systemClock, now: () => nowMs };
   storage = createRepositoryStorage({ writer: "n1" }, { store, clock, random: systemRandom, logger: silentLogger, metrics: noMetrics });
-  await storage.probe(neverAborted);
+  await storage.selfTest(neverAborted);
   await storage.create(path, { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
 });
 

@@ -132,11 +132,11 @@ test("follows a repository whose newest pack is collected between listing and co
 test("keeps what its newest record needs when the source moves on during the pass, and deletes it in the next", async () => {
   const lfsKey = await scene.addLfsObject(app, "large");
   const marker = [...scene.source.objects.keys()].find((key) => key.includes("/m/")) as string;
-  const endMark = marker.replace(/^pools\/(\w+)\/m/, "ended/$1");
+  const releaseLease = marker.replace(/^pools\/(\w+)\/m/, "ended/$1");
   const removeAndCollect = async () => {
     await scene.storage.remove("app.git", neverAborted);
     for (const key of scene.source.objects.keys()) if (key.startsWith("pools/")) scene.source.objects.delete(key);
-    scene.put(endMark, "");
+    scene.put(releaseLease, "");
   };
   await scene.copy({ onSource: before(listsPool, removeAndCollect) });
   expect([...scene.target.objects.keys()]).toEqual(expect.arrayContaining([packKey(app), lfsKey, marker]));
@@ -144,20 +144,20 @@ test("keeps what its newest record needs when the source moves on during the pas
   expectEqualStores();
 });
 
-test("deletes a marker only once it has the end mark", async () => {
+test("deletes a marker only once it has the tombstone", async () => {
   await scene.copy();
   await scene.storage.remove("app.git", neverAborted);
   const marker = [...scene.source.objects.keys()].find((key) => key.includes("/m/")) as string;
   scene.source.objects.delete(marker);
   expect(await scene.copy()).toMatchObject({ deleted: 0 });
-  const endMark = marker.replace(/^pools\/(\w+)\/m/, "ended/$1");
-  scene.put(endMark, "");
+  const releaseLease = marker.replace(/^pools\/(\w+)\/m/, "ended/$1");
+  scene.put(releaseLease, "");
   const { targetRequests } = await scene.copy();
   const changes = targetRequests.filter(({ op, key }) => (op === "put" || op === "delete") && !key.startsWith("copy/"));
-  expect(changes.map(({ key }) => key)).toEqual([endMark, marker]);
+  expect(changes.map(({ key }) => key)).toEqual([releaseLease, marker]);
 });
 
-test("deletes purged packs and LFS objects, and dates the purge mark before later records", async () => {
+test("deletes purged packs and LFS objects, and dates the purge time before later records", async () => {
   const lfsKey = await scene.addLfsObject(app, "secret");
   await scene.copy();
   const pruned = scene.repack(app);
@@ -266,7 +266,7 @@ test("never leaves an emptied record of locks as the newest", async () => {
   expect(await locksIn(scene.target).newest(neverAborted)).toMatchObject({ n: 2, body: "b" });
 });
 
-test("an LFS mark brings the object and the count of forks that the listing missed", async () => {
+test("an LFS receipt brings the object and the count of forks that the listing missed", async () => {
   await scene.copy();
   await new RecordChain(forksPrefix(app), scene.depsOn(scene.source)).appendAfter(0, "fork", neverAborted);
   const lfsKey = await scene.addLfsObject(app, "large");

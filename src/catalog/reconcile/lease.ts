@@ -1,7 +1,7 @@
 import type { LoadBalancer } from "../../db/index.ts";
 
 /** Latest comparison of the catalog with the object store. Ages are measured by the database's clock. */
-export interface ReconcileMark {
+export interface ReconcileLease {
   readonly clusterId: string;
   /** A comparison is running, or its process died less than one lease ago. */
   readonly held: boolean;
@@ -22,20 +22,20 @@ const readText = `
     NOT EXISTS (SELECT FROM gitaly.repositories) AS empty
   FROM gitaly.reconciliation`;
 
-const takeText = `
-  INSERT INTO gitaly.reconciliation AS mark (singleton, cluster_id, holder, held_until, started_at)
+const stealText = `
+  INSERT INTO gitaly.reconciliation AS lease (singleton, cluster_id, holder, held_until, started_at)
   VALUES (true, $1, $2, now() + $3 * interval '1 ms', now())
   ON CONFLICT (singleton) DO UPDATE SET
     cluster_id = excluded.cluster_id, holder = excluded.holder, held_until = excluded.held_until, started_at = excluded.started_at`;
 
-const claimText = `${takeText}
-  WHERE mark.cluster_id = excluded.cluster_id AND mark.held_until <= now()
+const acquireText = `${stealText}
+  WHERE lease.cluster_id = excluded.cluster_id AND lease.held_until <= now()
   RETURNING 1`;
 
 const renewText = `
   UPDATE gitaly.reconciliation SET held_until = now() + $2 * interval '1 ms' WHERE holder = $1 RETURNING 1`;
 
-const endText = `
+const releaseText = `
   UPDATE gitaly.reconciliation SET held_until = now(), finished_at = CASE WHEN $2 THEN now() ELSE finished_at END WHERE holder = $1`;
 
 interface Row {
@@ -48,7 +48,7 @@ interface Row {
 }
 
 /** Undefined if no comparison was ever started. */
-export async function readMark(database: LoadBalancer, signal: AbortSignal): Promise<ReconcileMark | undefined> {
+export async function readLease(database: LoadBalancer, signal: AbortSignal): Promise<ReconcileLease | undefined> {
   const { rows } = await database.usePrimary(() => database.query<Row>(readText, [], { signal }));
   const [row] = rows;
   return (
@@ -71,23 +71,23 @@ export interface Holder {
 }
 
 /** Starts a comparison unless another process holds the lease or the catalog belongs to another cluster. */
-export async function claimMark(database: LoadBalancer, by: Holder, signal: AbortSignal): Promise<boolean> {
-  const { rows } = await database.query(claimText, [by.clusterId, by.holder, by.leaseMs], { signal });
+export async function tryAcquireLease(database: LoadBalancer, by: Holder, signal: AbortSignal): Promise<boolean> {
+  const { rows } = await database.query(acquireText, [by.clusterId, by.holder, by.leaseMs], { signal });
   return rows.length > 0;
 }
 
 /** Starts a comparison and takes the lease from any other process. */
-export async function takeMark(database: LoadBalancer, by: Holder, signal: AbortSignal): Promise<void> {
-  await database.query(takeText, [by.clusterId, by.holder, by.leaseMs], { signal });
+export async function stealLease(database: LoadBalancer, by: Holder, signal: AbortSignal): Promise<void> {
+  await database.query(stealText, [by.clusterId, by.holder, by.leaseMs], { signal });
 }
 
 /** Extends the lease. Returns false if another process has taken it over. */
-export async function renewMark(database: LoadBalancer, { holder, leaseMs }: Holder, signal: AbortSignal): Promise<boolean> {
+export async function renewLease(database: LoadBalancer, { holder, leaseMs }: Holder, signal: AbortSignal): Promise<boolean> {
   const { rows } = await database.query(renewText, [holder, leaseMs], { signal });
   return rows.length > 0;
 }
 
 /** Ends a comparison and its lease. `whole`: the comparison has completed. */
-export async function endMark(database: LoadBalancer, holder: string, whole: boolean, signal: AbortSignal): Promise<void> {
-  await database.query(endText, [holder, whole], { signal });
+export async function releaseLease(database: LoadBalancer, holder: string, whole: boolean, signal: AbortSignal): Promise<void> {
+  await database.query(releaseText, [holder, whole], { signal });
 }
