@@ -29,7 +29,7 @@ const allowed = {
   "grpc/server": [...common, "policy/auth", "policy/limits", "network", "policy/admission", "routing", "proto"],
   hooks: [...common, "policy/auth", "git", "refs"],
   lfs: [...common, "objectstore", "storage"],
-  maintenance: [...common, "repository"],
+  maintenance: [...common, "repository", "storage"],
   repository: [
     ...common,
     "policy/audit",

@@ -1,7 +1,7 @@
 export { openPublicObjects, type PublicObjects } from "./artifacts/public-objects.ts";
 export type { RefTableFile, RefTableFiles } from "./artifacts/ref-table-files.ts";
 export { hasManyRefTables } from "./artifacts/store-refs.ts";
-export { changeMarkFormat } from "./changes/change-marks.ts";
+export { type ChangeMark, changeMarkFormat } from "./changes/change-marks.ts";
 export { ChangeTracker } from "./changes/change-tracker.ts";
 export { changedRepositories } from "./changes/changed-repositories.ts";
 export { SweepMarks } from "./changes/sweep-marks.ts";
@@ -11,11 +11,13 @@ export type { PublishRequest, PublishResult } from "./commit/publish-request.ts"
 export type { PackReplacement } from "./commit/replace-packs.ts";
 export { type CopyStoreOptions, copyStore } from "./copy/copy-store.ts";
 export { claimStore, readStoreIdentity, type StoreIdentity } from "./copy/store-identity.ts";
+export type { HeldRefTable } from "./create-repository-storage.ts";
 export {
   createRepositoryStorage,
+  newestForClient,
+  type RepositoryStorage,
   type RepositoryStorageDeps,
   type RepositoryStorageOptions,
-  type StoredRepositories,
 } from "./create-repository-storage.ts";
 export { type LeasePeers, ReadLeases, type Recall } from "./leases/read-leases.ts";
 export type { PoolIncarnation } from "./lfs/lfs-keys.ts";
@@ -34,6 +36,4 @@ export { readClusterId, readOrCreateClusterId } from "./records/recorded-id.ts";
 export { isOptional } from "./repair/drop-optional.ts";
 export { type Findings, mergeFindings } from "./repair/findings.ts";
 export type { CheckOptions, StoreRepair } from "./repair/store-repair.ts";
-export type { HeldRefTable, RepositoryStorage, StorageHousekeeping } from "./repository-storage.ts";
-export { newestForClient } from "./repository-storage.ts";
 export { RepositoryScan, type ScannedRepository } from "./scan/repository-scan.ts";

@@ -1,11 +1,11 @@
 import { Backoff, type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { claimStore, readClusterId, readStoreIdentity, type StoredRepositories, type StoreIdentity } from "../../storage/index.ts";
+import { claimStore, type RepositoryStorage, readClusterId, readStoreIdentity, type StoreIdentity } from "../../storage/index.ts";
 
 interface VerifyStoreDeps {
   readonly store: ObjectStore;
-  readonly storage: StoredRepositories;
+  readonly storage: RepositoryStorage;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;

@@ -1,49 +1,7 @@
 import { CodedError, withJitter } from "../../base/index.ts";
 import type { Counter, Metrics } from "../../observability/index.ts";
+import type { ChangeMark, RepositoryStorage, SweepMarks } from "../../storage/index.ts";
 import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
-
-/** A stored hint that a pool may hold garbage. */
-interface PoolMark {
-  readonly key: string;
-  readonly poolId: string;
-  readonly writtenAtMs: number;
-}
-
-/** The pools whose ids start with `prefix`, and the keys that record their last full pass. */
-interface Shard {
-  readonly prefix: string;
-  readonly keys: readonly string[];
-}
-
-/** The marks that say which pools are due; see `SweepMarks` of the storage. */
-interface DueMarks {
-  storeTime(signal: AbortSignal): Promise<() => number>;
-  changeMarks(signal: AbortSignal): AsyncIterable<PoolMark>;
-  update(
-    poolId: string,
-    marks: readonly PoolMark[],
-    collection: { readonly isClean: boolean; readonly startedAtMs: number },
-    signal: AbortSignal,
-  ): Promise<void>;
-  dueShards(intervalMs: number, signal: AbortSignal): Promise<readonly Shard[]>;
-  finishShard(shard: Shard, signal: AbortSignal): Promise<void>;
-  resetFullPass(signal: AbortSignal): Promise<void>;
-}
-
-interface SweptPool {
-  readonly deleted: number;
-  readonly deletedBytes: number;
-  readonly unaccounted: number;
-  readonly isClean: boolean;
-  readonly lacksChecksums: boolean;
-}
-
-/** What a sweep needs of `StorageHousekeeping`. */
-interface SweptPools {
-  pools(signal: AbortSignal, idPrefix: string): AsyncIterable<readonly string[]>;
-  sweepPool(poolId: string, storeTime: () => number, signal: AbortSignal): Promise<SweptPool>;
-  addChecksums(poolId: string, signal: AbortSignal): Promise<number>;
-}
 
 export interface GarbageSweepOptions {
   /** Time between the starts of two sweeps, in milliseconds. */
@@ -53,8 +11,8 @@ export interface GarbageSweepOptions {
 }
 
 export interface GarbageSweepDeps extends TaskDeps {
-  readonly storage: SweptPools;
-  readonly marks: DueMarks;
+  readonly storage: Pick<RepositoryStorage, "pools" | "sweepPool" | "addChecksums">;
+  readonly marks: Pick<SweepMarks, keyof SweepMarks>;
   /** Whether every member leaves change marks. While one may not, each sweep visits all pools. */
   readonly areMarksComplete: () => boolean;
   /** Whether this node is responsible for a pool or a shard. While nodes disagree, two may collect it, or none until the next sweep. */
@@ -75,7 +33,7 @@ const watchIntervalMs = 10_000;
 /** The state of one sweep. */
 interface Sweep {
   /** Every marked pool, with its marks if it is this node's. */
-  readonly marked: Map<string, PoolMark[]>;
+  readonly marked: Map<string, ChangeMark[]>;
   unaccounted: number;
   /** The number of pools that did not fail. */
   collected: number;

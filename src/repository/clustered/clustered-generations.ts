@@ -10,7 +10,6 @@ import {
   newestForClient,
   type Pack,
   type RepositoryStorage,
-  type StorageHousekeeping,
   type UnreadableEntry,
 } from "../../storage/index.ts";
 import type {
@@ -33,7 +32,7 @@ import { ScratchDirs } from "./scratch-dirs.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 
 export interface ClusteredGenerationsDeps extends PurgeDeps, CheckRepositoryDeps, SharedCatalogDeps {
-  readonly storage: RepositoryStorage & StorageHousekeeping;
+  readonly storage: RepositoryStorage;
   readonly cache: RepositoryCache;
   /** Drops the objects of a repository that no ref reaches. */
   readonly prune: (relativePath: string, signal: AbortSignal) => Promise<void>;

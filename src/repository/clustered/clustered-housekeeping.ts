@@ -13,7 +13,6 @@ import {
   type PackReplacement,
   packsInRoles,
   type RepositoryStorage,
-  type StorageHousekeeping,
 } from "../../storage/index.ts";
 import type { RepackOptions, RepositoryHousekeeping, StoredVersion } from "../housekeeping.ts";
 import { CacheRepair } from "./cache-repair.ts";
@@ -49,7 +48,7 @@ export class HistorySteps {
 }
 
 export interface ClusteredHousekeepingDeps {
-  readonly storage: Pick<RepositoryStorage, "newest"> & StorageHousekeeping;
+  readonly storage: RepositoryStorage;
   readonly cache: RepositoryCache;
   readonly git: Git;
   readonly linkedPacks: LinkedPacks;

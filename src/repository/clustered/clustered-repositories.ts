@@ -16,13 +16,7 @@ import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Logger, Tracer } from "../../observability/index.ts";
 import { checkRefsDigest, type ProtectionChange, type PushRestrictions } from "../../refs/index.ts";
-import {
-  type Generation,
-  newestForClient,
-  type PublicObjects,
-  type RepositoryStorage,
-  type StorageHousekeeping,
-} from "../../storage/index.ts";
+import { type Generation, newestForClient, type PublicObjects, type RepositoryStorage } from "../../storage/index.ts";
 import { type MonitorDeps, type PeriodicTask, TaskTracker } from "../../tasks/index.ts";
 import { checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import { HookCopies } from "../custom-hooks/hook-copies.ts";
@@ -74,7 +68,7 @@ export interface ClusteredRepositoriesOptions {
 }
 
 export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCaches">, SharedCatalogDeps, MonitorDeps {
-  readonly storage: RepositoryStorage & StorageHousekeeping;
+  readonly storage: RepositoryStorage;
   readonly cache: RepositoryCache;
   readonly git: Git;
   readonly catalog: Catalog;

@@ -3,7 +3,7 @@ import { CodedError } from "../../base/index.ts";
 import { packBaseIn } from "../../cache/index.ts";
 import type { Git, PacksToReplace, Repacked } from "../../git/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
-import { type Generation, type Pack, packRoles, type StorageHousekeeping } from "../../storage/index.ts";
+import { type Generation, type Pack, packRoles, type RepositoryStorage } from "../../storage/index.ts";
 import { generationSizeBytes } from "./generation-size.ts";
 
 /** Automatic pruning keeps what was written within this time: a squash or a rebase returns a commit before any ref reaches it. */
@@ -17,7 +17,7 @@ const minPrunedBytes = 10 * 1024 ** 2;
 const minPrunedShare = 0.2;
 
 export interface GraceDeps {
-  readonly storage: Pick<StorageHousekeeping, "recentArtifacts">;
+  readonly storage: Pick<RepositoryStorage, "recentArtifacts">;
   readonly git: Git;
 }
 

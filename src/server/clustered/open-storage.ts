@@ -29,7 +29,7 @@ import {
   createRepositoryStorage,
   type Generation,
   ReadLeases,
-  type StoredRepositories,
+  type RepositoryStorage,
   type StoreIdentity,
   trackedStore,
 } from "../../storage/index.ts";
@@ -58,7 +58,7 @@ export interface OpenStorageDeps {
 export interface OpenedStorage extends Pick<StoreIdentity, "clusterId" | "originId"> {
   readonly store: ObjectStore;
   readonly storeWatch: StoreWatch;
-  readonly storage: StoredRepositories;
+  readonly storage: RepositoryStorage;
   readonly leases: ReadLeases;
   readonly cache: RepositoryCache;
   readonly cacheDir: string;

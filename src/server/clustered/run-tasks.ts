@@ -15,7 +15,7 @@ import {
 import type { Config } from "../../config/index.ts";
 import { ExpirySweep, GarbageSweep } from "../../maintenance/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
-import { changeMarkFormat, readClusterId, type StoredRepositories, SweepMarks } from "../../storage/index.ts";
+import { changeMarkFormat, type RepositoryStorage, readClusterId, SweepMarks } from "../../storage/index.ts";
 import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import type { NodeDatabase } from "../database/open-database.ts";
 import { reconcileCatalog } from "../database/reconcile-catalog.ts";
@@ -26,7 +26,7 @@ import type { OpenedStorage } from "./open-storage.ts";
 
 interface MaintainStoreDeps extends TaskDeps {
   readonly store: ObjectStore;
-  readonly storage: StoredRepositories;
+  readonly storage: RepositoryStorage;
 }
 
 const selfTestEveryMs = 30_000;

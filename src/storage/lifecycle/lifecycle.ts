@@ -13,7 +13,7 @@ import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
 import type { TableMerge } from "../artifacts/table-merge.ts";
-import { type ChangeDeps, type ChangeOptions, changeRepository, newTransaction } from "../commit/change-repository.ts";
+import { type ChangeDeps, type ChangeOptions, type ChangeRequest, changeRepository, newTransaction } from "../commit/change-repository.ts";
 import type { PoolIncarnation } from "../lfs/lfs-keys.ts";
 import { firstGeneration } from "../records/first-generation.ts";
 import type { Generation } from "../records/generation.ts";
@@ -124,62 +124,37 @@ export function isExpired({ state, expiresAtMs }: Generation, nowMs: number): bo
   return state === "live" && expiresAtMs > 0 && expiresAtMs <= nowMs;
 }
 
-/** Changes when a repository expires; 0 means never. */
-export async function changeExpiry(
-  path: string,
-  expiresAtMs: number,
-  options: ChangeOptions,
-  deps: ChangeDeps,
-  signal: AbortSignal,
-): Promise<Generation> {
-  const change = (base: Generation) => (base.expiresAtMs === expiresAtMs ? undefined : { expiresAtMs });
-  return (await changeRepository({ path, kind: "set expiry", change }, options, deps, signal)).generation;
+/** A change that needs no uploads, and its name in the record. */
+export type SimpleChange = Pick<ChangeRequest, "kind" | "change">;
+
+export function expiryChange(expiresAtMs: number): SimpleChange {
+  return { kind: "set expiry", change: (base) => (base.expiresAtMs === expiresAtMs ? undefined : { expiresAtMs }) };
 }
 
-/** Changes the operator's settings; omitted ones are unchanged. */
-export async function changeSettings(
-  path: string,
-  changes: Partial<Generation["settings"]>,
-  options: ChangeOptions,
-  deps: ChangeDeps,
-  signal: AbortSignal,
-): Promise<Generation> {
+export function settingsChange(changes: Partial<Generation["settings"]>): SimpleChange {
   const change = ({ settings: known }: Generation) => {
     const settings = { ...known, ...changes };
     return settings.replicas === known.replicas && settings.placement === known.placement ? undefined : { settings };
   };
-  return (await changeRepository({ path, kind: "set placement", change }, options, deps, signal)).generation;
+  return { kind: "set placement", change };
 }
 
-/** Adds and removes protected patterns. Errors: those of `changedProtection`. */
-export async function changeProtection(
-  path: string,
-  patterns: ProtectionChange,
-  options: ChangeOptions,
-  deps: ChangeDeps,
-  signal: AbortSignal,
-): Promise<Generation> {
+export function protectionChange(patterns: ProtectionChange): SimpleChange {
   const change = (base: Generation) => {
     const protectedBranches = changedProtection(base.protectedBranches, patterns);
     return protectedBranches && { protectedBranches };
   };
-  return (await changeRepository({ path, kind: "set protection", change }, options, deps, signal)).generation;
+  return { kind: "set protection", change };
 }
 
-/** Points HEAD to a branch, which need not exist, or to the target of a symbolic ref. From then on HEAD counts as chosen. */
-export async function changeHead(
-  path: string,
-  head: ByteString,
-  options: ChangeOptions,
-  deps: ChangeDeps,
-  signal: AbortSignal,
-): Promise<Generation> {
+/** If `head` is a symbolic ref, HEAD gets its target. */
+export function headChange(path: string, head: ByteString): SimpleChange {
   checkHead(path, head);
   const change = (base: Generation) => {
     const target = base.symbolicRefs.get(head) ?? head;
     return base.head === target && base.headChosen ? undefined : { head: target, headChosen: true };
   };
-  return (await changeRepository({ path, kind: "set HEAD", change }, options, deps, signal)).generation;
+  return { kind: "set HEAD", change };
 }
 
 function checkHead(path: string, head: ByteString): void {

@@ -6,14 +6,14 @@ import { createRepositoryCache, type RepositoryCache } from "../../../src/cache/
 import { type ObjectStore, openObjectStore } from "../../../src/objectstore/index.ts";
 import { createMetrics, noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import type { LocalPack } from "../../../src/refs/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { git, runGit } from "../../support/git/stock-git.ts";
 import { provenStorage } from "../../support/storage/scratch-storage.ts";
 
 let dir: Awaited<ReturnType<typeof tempDir>>;
 let store: ObjectStore;
-let storage: StoredRepositories;
+let storage: RepositoryStorage;
 
 beforeEach(async () => {
   dir = await tempDir();
@@ -26,7 +26,7 @@ afterEach(async () => {
   await dir[Symbol.asyncDispose]();
 });
 
-async function node(name: string, on: StoredRepositories = storage): Promise<{ cache: RepositoryCache; downloads: () => Promise<number> }> {
+async function node(name: string, on: RepositoryStorage = storage): Promise<{ cache: RepositoryCache; downloads: () => Promise<number> }> {
   const metrics = createMetrics();
   const deps = { storage: on, clock: systemClock, random: systemRandom, logger: silentLogger, metrics };
   const cache = await createRepositoryCache({ dir: join(dir.path, name), minFreeBytes: 0 }, deps);

@@ -6,7 +6,7 @@ import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { LocalPack } from "../../../src/refs/index.ts";
 import type { StoredVersion } from "../../../src/repository/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { manyPacks } from "../../support/git/many-packs.ts";
 import { git, runGit } from "../../support/git/stock-git.ts";
@@ -32,8 +32,8 @@ beforeEach(async () => {
   };
 });
 
-function noteDownloads(storage: StoredRepositories): StoredRepositories {
-  const fetchArtifact: StoredRepositories["fetchArtifact"] = (generation, artifact, file, signal) => {
+function noteDownloads(storage: RepositoryStorage): RepositoryStorage {
+  const fetchArtifact: RepositoryStorage["fetchArtifact"] = (generation, artifact, file, signal) => {
     downloads.push(artifact.name);
     return storage.fetchArtifact(generation, artifact, file, signal);
   };

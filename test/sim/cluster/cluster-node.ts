@@ -22,7 +22,7 @@ import {
   leaseFormat,
   newestRecordFormat,
   ReadLeases,
-  type StoredRepositories,
+  type RepositoryStorage,
   SweepMarks,
 } from "../../../src/storage/index.ts";
 import { provenStorage, withChangeMarks } from "../../support/storage/scratch-storage.ts";
@@ -61,7 +61,7 @@ export class ClusterNode {
   readonly views: MemberViews;
   readonly membership: Membership;
   readonly leases: ReadLeases;
-  readonly storage: StoredRepositories;
+  readonly storage: RepositoryStorage;
   readonly hooks: PushHooks;
   /** Runs operations on this node, and checks their results. */
   readonly client: Client;

@@ -4,12 +4,12 @@ import { PushHooks } from "../../../src/hooks/index.ts";
 import type { ObjectStore } from "../../../src/objectstore/index.ts";
 import { silentLogger as logger } from "../../../src/observability/index.ts";
 import { type OutboxCluster, StoredOutbox } from "../../../src/repository/clustered/stored-outbox.ts";
-import type { PublishRequest, PublishResult, StoredRepositories } from "../../../src/storage/index.ts";
+import type { PublishRequest, PublishResult, RepositoryStorage } from "../../../src/storage/index.ts";
 import { unreportedMovers } from "../storage/push-book.ts";
 import type { Scene } from "../storage/scene.ts";
 
 export interface SimHooksDeps {
-  readonly storage: StoredRepositories;
+  readonly storage: RepositoryStorage;
   readonly store: ObjectStore;
   readonly cluster: OutboxCluster;
   readonly clock: Clock;
@@ -65,7 +65,7 @@ export class HookReceiver {
 /** Publishes a push as a node with hooks does. */
 export async function publishThroughHooks(
   request: PublishRequest,
-  { hooks, storage }: { readonly hooks: PushHooks; readonly storage: Pick<StoredRepositories, "publish"> },
+  { hooks, storage }: { readonly hooks: PushHooks; readonly storage: Pick<RepositoryStorage, "publish"> },
   signal: AbortSignal,
 ): Promise<PublishResult> {
   const { path: relativePath, base, actor = "", updates } = request;

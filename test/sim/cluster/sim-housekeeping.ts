@@ -1,7 +1,7 @@
 import type { GraphChecks } from "../../../src/repository/clustered/graph-checks.ts";
 import { storedVersion } from "../../../src/repository/clustered/stored-version.ts";
 import type { RepositoryHousekeeping, StoredVersion } from "../../../src/repository/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import type { Scene } from "../storage/scene.ts";
 
 const noGraphs = { isUnverified: () => false, hasNoCommits: () => true } as unknown as GraphChecks;
@@ -10,10 +10,10 @@ const versionOf = (generation: Generation) => storedVersion(generation, noGraphs
 /** Does for the real compactor what git does on a real node. The simulated packs are too small for anything but merges. */
 export class SimHousekeeping implements RepositoryHousekeeping {
   readonly #scene: Scene;
-  readonly #storage: StoredRepositories;
+  readonly #storage: RepositoryStorage;
   #listener: ((version: StoredVersion) => void) | undefined;
 
-  constructor(scene: Scene, storage: StoredRepositories) {
+  constructor(scene: Scene, storage: RepositoryStorage) {
     this.#scene = scene;
     this.#storage = storage;
   }

@@ -1,6 +1,6 @@
 import { CodedError, type Random, sharedAbortController } from "../../../src/base/index.ts";
 import type { LocalPack } from "../../../src/refs/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import type { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { Coverage } from "./coverage.ts";
 import { Ledger } from "./ledger.ts";
@@ -15,7 +15,7 @@ export const hourMs = 3_600_000;
 
 export interface SimNode {
   readonly process: SimProcess;
-  readonly storage: StoredRepositories;
+  readonly storage: RepositoryStorage;
 }
 
 /** One history's store, and what the test knows about it and its clients. */

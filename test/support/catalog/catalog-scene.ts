@@ -13,7 +13,7 @@ import { openObjectStore } from "../../../src/objectstore/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { createRepositorySource } from "../../../src/repository/index.ts";
 import { CloseStack, disposeAsync } from "../../../src/server/close-stack.ts";
-import { changedRepositories, RepositoryScan, type StoredRepositories } from "../../../src/storage/index.ts";
+import { changedRepositories, RepositoryScan, type RepositoryStorage } from "../../../src/storage/index.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import type { PostgresCluster } from "../db/postgres-cluster.ts";
 import { provenStorage, push, withChangeMarks } from "../storage/scratch-storage.ts";
@@ -23,12 +23,12 @@ const parts = { clock: systemClock, random: systemRandom, logger: silentLogger, 
 /** Repositories in a directory store, with a catalog database. */
 export interface CatalogScene extends AsyncDisposable {
   readonly parts: typeof parts;
-  readonly storage: StoredRepositories;
+  readonly storage: RepositoryStorage;
   readonly source: RepositorySource;
   readonly changes: ChangeSource;
   readonly database: LoadBalancer;
   /** Another storage on the same directory, like that of another process. It leaves no change marks. */
-  openStorage(): Promise<StoredRepositories>;
+  openStorage(): Promise<RepositoryStorage>;
   /** A node's catalog. It is closed with the scene. */
   openCatalog(): Promise<Catalog>;
   create(path: string): Promise<CatalogEntry>;

@@ -20,7 +20,7 @@ import type { RefEntry } from "../../../src/refs/index.ts";
 import { ClusteredRepositories, createGitSessions, createSmartHttp, LinkedPacks } from "../../../src/repository/index.ts";
 import { Ring } from "../../../src/ring/index.ts";
 import type { MemberInfo, MemberView } from "../../../src/routing/index.ts";
-import type { Generation, PublishRequest, PublishResult, RepositoryStorage, StorageHousekeeping } from "../../../src/storage/index.ts";
+import type { Generation, PublishRequest, PublishResult, RepositoryStorage } from "../../../src/storage/index.ts";
 import { memberInfo } from "../cluster/member-view.ts";
 import { repositoryTokens } from "../policy/repository-tokens.ts";
 import { refTableOf } from "../refs/ref-tables.ts";
@@ -131,7 +131,7 @@ export class ServicesFixture {
   leases: LeaseHolder | undefined;
   git: Partial<Git> = {};
   cache: Partial<RepositoryCache> = {};
-  storage: Partial<RepositoryStorage & StorageHousekeeping> = {};
+  storage: Partial<RepositoryStorage> = {};
   catalog: Partial<Catalog> = {};
   #view = fakeView([fakeMember("n1")]);
 
@@ -263,12 +263,13 @@ export class ServicesFixture {
     };
   }
 
-  #storage(): RepositoryStorage & StorageHousekeeping {
+  #storage(): RepositoryStorage {
     const missing = () => new CodedError("repository_not_found", "repository not found");
     const notFaked = async () => {
       throw new CodedError("internal", "this test has no such storage method");
     };
     return {
+      ...{ selfTest: notFaked, setHealth: () => {}, cacheRefTablesIn: () => {} },
       changeSettings: notFaked,
       draft: notFaked,
       leased: () => undefined,

@@ -19,13 +19,7 @@ import {
   type SharedFetchesOptions,
   type SmartHttp,
 } from "../../../src/repository/index.ts";
-import {
-  createRepositoryStorage,
-  openPublicObjects,
-  type PublicObjects,
-  type RepositoryStorage,
-  type StoredRepositories,
-} from "../../../src/storage/index.ts";
+import { createRepositoryStorage, openPublicObjects, type PublicObjects, type RepositoryStorage } from "../../../src/storage/index.ts";
 import type { TaskMonitor } from "../../../src/tasks/index.ts";
 import { startSmartHttpFront } from "../repository/smart-http-front.ts";
 import { ServicesFixture } from "./services-fixture.ts";
@@ -55,7 +49,7 @@ export async function startServicesNode(
   dir: string,
   name = "n1",
   change: {
-    storage?: (storage: StoredRepositories) => StoredRepositories;
+    storage?: (storage: RepositoryStorage) => RepositoryStorage;
     clock?: Clock;
     /** Default: each client gets an answer of its own, so that each clone shows the present packs. */
     fetches?: Partial<SharedFetchesOptions>;

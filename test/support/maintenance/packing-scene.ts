@@ -5,7 +5,7 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { packedFiles } from "../../../src/git/packing/packed-files.ts";
 import { planCompaction } from "../../../src/maintenance/index.ts";
 import type { StoredVersion } from "../../../src/repository/index.ts";
-import { artifactsOf, type Generation, packRoles, type StoredRepositories } from "../../../src/storage/index.ts";
+import { artifactsOf, type Generation, packRoles, type RepositoryStorage } from "../../../src/storage/index.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import { git, runGit } from "../git/stock-git.ts";
 import { type ServicesNode, startServicesNode } from "../grpc/services-node.ts";
@@ -89,7 +89,7 @@ export class PackingScene implements AsyncDisposable {
     const name = (await readdir(packDir)).find((file) => file.endsWith(".pack")) as string;
     const base = await this.newest();
     const packs = [await packedFiles(join(packDir, basename(name, ".pack")))];
-    await (this.node.storage as StoredRepositories).replacePacks({ base, replaced: base.packs, packs, prunes: false }, neverAborted);
+    await (this.node.storage as RepositoryStorage).replacePacks({ base, replaced: base.packs, packs, prunes: false }, neverAborted);
   }
 
   /** The step that the compactor would run next. */

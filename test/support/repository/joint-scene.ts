@@ -11,7 +11,7 @@ import type { LocalPack, ObjectFormat, RefResult } from "../../../src/refs/index
 import { PushBatcher, type PushBatcherOptions } from "../../../src/repository/clustered/push-batcher.ts";
 import { LinkedPacks } from "../../../src/repository/index.ts";
 import type { Origin } from "../../../src/repository/write/write-request.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import { startGit } from "../git/git-fixture-start.ts";
 import { TempRepo } from "../git/temp-repo.ts";
@@ -46,7 +46,7 @@ interface SceneParts extends Pick<JointScene, "work" | "storage" | "store" | "ca
 export class JointScene implements AsyncDisposable {
   readonly work: TempRepo;
   joint: PushBatcher;
-  readonly storage: StoredRepositories;
+  readonly storage: RepositoryStorage;
   readonly store: MemoryObjectStore;
   readonly cacheDir: string;
   /** The generations that the node was told of. */

@@ -4,8 +4,8 @@ import {
   type Generation,
   ReadLeases,
   type Recall,
+  type RepositoryStorage,
   type RepositoryStorageOptions,
-  type StoredRepositories,
 } from "../../../src/storage/index.ts";
 import { SimClock } from "../base/sim-clock.ts";
 import { simRandom } from "../base/sim-random.ts";
@@ -17,7 +17,7 @@ export interface LeaseNode {
   readonly clock: SimProcess;
   readonly store: MemoryObjectStore;
   readonly leases: ReadLeases;
-  readonly storage: StoredRepositories;
+  readonly storage: RepositoryStorage;
   readonly metrics: ReturnType<typeof createMetrics>;
   isOwner: boolean;
   /** What becomes of the recalls that other nodes send to it. */

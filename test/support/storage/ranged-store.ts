@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { ByteRange, ObjectStream } from "../../../src/objectstore/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { MemoryObjectStore } from "./memory-object-store.ts";
 import { localPack, push } from "./scratch-storage.ts";
 
@@ -38,7 +38,7 @@ export class RangedStore extends MemoryObjectStore {
 
 /** Creates a repository with one pack of random bytes. `dir` takes its local files. */
 export async function repositoryOfSize(
-  storage: StoredRepositories,
+  storage: RepositoryStorage,
   dir: string,
   sizeBytes: number,
   path = "a.git",

@@ -10,9 +10,9 @@ import {
   type Generation,
   type PublishRequest,
   type PublishResult,
+  type RepositoryStorage,
   type RepositoryStorageDeps,
   type RepositoryStorageOptions,
-  type StoredRepositories,
   trackedStore,
 } from "../../../src/storage/index.ts";
 import { encodeGeneration, type GenerationDraft } from "../../../src/storage/records/generation-codec.ts";
@@ -36,7 +36,7 @@ export function provenStorage(
   store: ObjectStore,
   options: Partial<RepositoryStorageOptions> = {},
   deps: Partial<RepositoryStorageDeps> = {},
-): StoredRepositories {
+): RepositoryStorage {
   const storage = createRepositoryStorage(
     { writer: "node-a", ...options },
     { store, clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics, ...deps },
@@ -71,7 +71,7 @@ export function overtake(store: MemoryObjectStore, base: Generation, change: Par
 
 /** Publishes updates (see `refUpdate`) on a base. By default, all their objects are connected. */
 export function push(
-  storage: StoredRepositories,
+  storage: RepositoryStorage,
   base: Generation,
   updates: readonly string[],
   more: Partial<PublishRequest> & { signal?: AbortSignal } = {},
@@ -84,7 +84,7 @@ export function push(
 }
 
 /** Lists the refs of a generation in the form "main 1". */
-export async function refsOf(storage: StoredRepositories, generation: Generation): Promise<string[]> {
+export async function refsOf(storage: RepositoryStorage, generation: Generation): Promise<string[]> {
   using held = await storage.refTable(generation, neverAborted);
   return [...held.refs.withPrefix("")].map(({ name, oid: value }) => `${name.slice(11)} ${value[0]}`);
 }

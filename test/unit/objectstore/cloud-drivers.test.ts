@@ -12,7 +12,7 @@ import { openGcsStore } from "../../../src/objectstore/gcs/gcs-store.ts";
 import { parseGcsUrl } from "../../../src/objectstore/gcs/url.ts";
 import { redactStoreUrl } from "../../../src/objectstore/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import type { StoredRepositories } from "../../../src/storage/index.ts";
+import type { RepositoryStorage } from "../../../src/storage/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { readAll } from "../../support/base/read-all.ts";
 import { listenHttp } from "../../support/http/stub-http.ts";
@@ -120,7 +120,7 @@ describe.each(drivers)("$name", ({ open, codes, unauthenticated }) => {
 
   test("a joining node stops if its credentials are refused", async () => {
     await using scene = await storeOn(failing(unauthenticated[0], unauthenticated[1]));
-    const storage = { selfTest: async () => ({ state: "unproven", message: "" }) } as unknown as StoredRepositories;
+    const storage = { selfTest: async () => ({ state: "unproven", message: "" }) } as unknown as RepositoryStorage;
     const onWaiting = () => expect.unreachable("it waits");
     const joiner = { ...deps, store: scene.store, storage, logger: silentLogger, onWaiting, namedByMember: true };
     expect((await failureOf(verifyStore(joiner, neverAborted))).message).toMatch(/refuses this node's credentials/);

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { CodedError, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { GarbageSweep } from "../../../src/maintenance/index.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
-import { type Generation, LfsObjects, lfsObjectKey, type StoredRepositories } from "../../../src/storage/index.ts";
+import { type Generation, LfsObjects, lfsObjectKey, type RepositoryStorage } from "../../../src/storage/index.ts";
 import { artifactsOf } from "../../../src/storage/records/generation.ts";
 import { artifactKey, encodeRepositoryPath, markersCheckedKey, slotKey } from "../../../src/storage/records/keys.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
@@ -13,7 +13,7 @@ import { localPack, provenStorage, push } from "../../support/storage/scratch-st
 const hour = 3_600_000;
 let nowMs: number;
 let store: MemoryObjectStore;
-let storage: StoredRepositories;
+let storage: RepositoryStorage;
 let dir: Awaited<ReturnType<typeof tempDir>>;
 let names = 0;
 

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { encodeRepositoryPath } from "../../../src/storage/records/keys.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
@@ -9,7 +9,7 @@ import { localPack, provenStorage, push, refsOf } from "../../support/storage/sc
 const hour = 3_600_000;
 let nowMs: number;
 let store: MemoryObjectStore;
-let storage: StoredRepositories;
+let storage: RepositoryStorage;
 /** Called once, before the next request of the kind: something happens just then. */
 let onCreate: (() => Promise<void>) | undefined;
 let onGet: (() => Promise<void>) | undefined;

@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
 import { abortable, neverAborted, systemClock } from "../../../src/base/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { deferred } from "../../support/base/deferred.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { overtake, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
-const create = (storage: StoredRepositories) => storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
+const create = (storage: RepositoryStorage) => storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
 
 /** Pushes `count` branches, each in a generation of its own. */
-async function advance(storage: StoredRepositories, base: Generation, count: number): Promise<Generation> {
+async function advance(storage: RepositoryStorage, base: Generation, count: number): Promise<Generation> {
   let generation = base;
   for (let i = 0; i < count; i++) generation = (await push(storage, generation, [`b${generation.n} 0 1`])).generation;
   return generation;

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { CodedError, neverAborted, systemClock } from "../../../src/base/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { GenerationReader } from "../../../src/storage/records/generation-reader.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { localPack, oid, overtake, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
-const create = (storage: StoredRepositories) => storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
+const create = (storage: RepositoryStorage) => storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
 
 test("uploads may be one collection epoch older than the generation that names them, not two", async () => {
   const store = new MemoryObjectStore();

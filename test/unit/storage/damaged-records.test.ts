@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
@@ -11,20 +11,20 @@ const nothing = { problems: [], repairs: [] };
 
 let store: MemoryObjectStore;
 /** Wrote generations 1 to 4, in which main has the generation's number as its value. */
-let writer: StoredRepositories;
+let writer: RepositoryStorage;
 /** Knows generation 2. */
-let behind: StoredRepositories;
+let behind: RepositoryStorage;
 
 const cold = () => provenStorage(store);
-const newest = async (storage: StoredRepositories) => (await storage.newest("a", neverAborted)) as Generation;
-const refs = async (storage: StoredRepositories) => await refsOf(storage, await newest(storage));
+const newest = async (storage: RepositoryStorage) => (await storage.newest("a", neverAborted)) as Generation;
+const refs = async (storage: RepositoryStorage) => await refsOf(storage, await newest(storage));
 const bytesOf = (n: number) => store.objects.get(slotKey("p.a", n))?.bytes as Uint8Array;
 const truncate = (n: number) => store.put(slotKey("p.a", n), bytesOf(n).subarray(0, 50), neverAborted);
 const lose = (n: number) => store.delete(slotKey("p.a", n), neverAborted);
-const checkKnown = (storage: StoredRepositories, repair = false) => storage.repair.checkKnownRecord("a", repair, neverAborted);
+const checkKnown = (storage: RepositoryStorage, repair = false) => storage.repair.checkKnownRecord("a", repair, neverAborted);
 const check = async (repair = false) => await cold().repair.check(await newest(cold()), { content: true, repair }, neverAborted);
 
-async function restore(storage: StoredRepositories, n: number): Promise<Generation> {
+async function restore(storage: RepositoryStorage, n: number): Promise<Generation> {
   const [entry] = await storage.history("a", { from: n, limit: 1 }, neverAborted);
   return await storage.restore({ path: "a", earlier: entry?.generation as Generation, copies: async () => [] }, neverAborted);
 }

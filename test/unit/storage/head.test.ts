@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { provenStorage, push } from "../../support/storage/scratch-storage.ts";
 
-const create = (storage: StoredRepositories, head = "main", headChosen = false) =>
+const create = (storage: RepositoryStorage, head = "main", headChosen = false) =>
   storage.create("a", { objectFormat: "sha1", head: `refs/heads/${head}`, headChosen }, neverAborted);
 const headOf = ({ head }: Generation) => head.slice("refs/heads/".length);
 

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { StoredRepositories } from "../../../src/storage/index.ts";
+import type { RepositoryStorage } from "../../../src/storage/index.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const settings = { objectFormat: "sha1", head: "refs/heads/main" } as const;
-const addSymbolicRef = (storage: StoredRepositories) => storage.setSymbolicRef("a", "refs/heads/master", "refs/heads/main", neverAborted);
+const addSymbolicRef = (storage: RepositoryStorage) => storage.setSymbolicRef("a", "refs/heads/master", "refs/heads/main", neverAborted);
 const refusal = (needed: number, pinned: number) => ({
   code: "failed_precondition",
   message: expect.stringContaining(`needs record format ${needed}, but storage.max_record_format is ${pinned}`),

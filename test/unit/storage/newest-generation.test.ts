@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { afterPollPhase, neverAborted } from "../../../src/base/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { encodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { successor } from "../../../src/storage/records/successor.ts";
@@ -8,8 +8,8 @@ import { SimClock } from "../../support/base/sim-clock.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { provenStorage, push } from "../../support/storage/scratch-storage.ts";
 
-const create = (storage: StoredRepositories) => storage.create("a/b.git", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
-const newest = async (storage: StoredRepositories) => (await storage.newest("a/b.git", neverAborted)) as Generation;
+const create = (storage: RepositoryStorage) => storage.create("a/b.git", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
+const newest = async (storage: RepositoryStorage) => (await storage.newest("a/b.git", neverAborted)) as Generation;
 
 test("a reader that is far behind lists the newest slot instead of reading slot by slot", async () => {
   const store = new MemoryObjectStore();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { decodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { simRandom } from "../../support/base/sim-random.ts";
@@ -40,7 +40,7 @@ class World {
     this.#faultsLeft = this.random.int(10);
   }
 
-  node(id: number): StoredRepositories {
+  node(id: number): RepositoryStorage {
     const store = new MemoryObjectStore(
       {
         intercept: async (op) => {
@@ -63,7 +63,7 @@ class World {
   }
 
   /** A client that pushes to a ref a few times, each time from what it last saw. */
-  async client(storage: StoredRepositories, name: string, base: Generation): Promise<void> {
+  async client(storage: RepositoryStorage, name: string, base: Generation): Promise<void> {
     let generation = base;
     for (let i = 0; i < 3; i++) {
       await this.scheduler.turn();
@@ -97,7 +97,7 @@ class World {
   }
 
   /** A client that uses the ref `lock` as a lock: it creates the ref, and deletes it if that succeeded. */
-  async locker(storage: StoredRepositories, base: Generation): Promise<void> {
+  async locker(storage: RepositoryStorage, base: Generation): Promise<void> {
     const move = async (verdicts: Attempt["verdict"][], oldOid: string, newOid: string) => {
       const at = verdicts.push("pending") - 1;
       const updates = [{ ref: ref("lock"), oldOid, newOid }];

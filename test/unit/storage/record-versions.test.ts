@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { checksumFormat, decodeGeneration, encodeGeneration, newestRecordFormat } from "../../../src/storage/records/generation-codec.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { withChecksum } from "../../../src/storage/records/record-checksum.ts";
@@ -10,8 +10,8 @@ import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts"
 import { provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const main = "refs/heads/main";
-const newest = async (storage: StoredRepositories) => (await storage.newest("a", neverAborted)) as Generation;
-const create = (storage: StoredRepositories, headChosen = false) =>
+const newest = async (storage: RepositoryStorage) => (await storage.newest("a", neverAborted)) as Generation;
+const create = (storage: RepositoryStorage, headChosen = false) =>
   storage.create("a", { objectFormat: "sha1", head: main, headChosen }, neverAborted);
 const upgrade = expect.objectContaining({ code: "failed_precondition", message: expect.stringContaining("upgrade this node") });
 

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { localPack, oid, provenStorage, push, refsOf, refUpdate } from "../../support/storage/scratch-storage.ts";
 
-const create = (storage: StoredRepositories, path = "a/b.git") =>
+const create = (storage: RepositoryStorage, path = "a/b.git") =>
   storage.create(path, { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
-const newest = async (storage: StoredRepositories, path = "a/b.git") => (await storage.newest(path, neverAborted)) as Generation;
+const newest = async (storage: RepositoryStorage, path = "a/b.git") => (await storage.newest(path, neverAborted)) as Generation;
 const ok = (result: { results: readonly { status: string }[] }) => result.results.map(({ status }) => status);
 
 test("a repository is created once and removed once, and its successor has another id and pool", async () => {
@@ -222,7 +222,7 @@ test("pushes that arrive during a commit are committed together, each with its o
 test("pushes of many nodes to different refs are all committed", async () => {
   const objects = new MemoryObjectStore().objects;
   const nodes = Array.from({ length: 6 }, () => provenStorage(new MemoryObjectStore({}, objects)));
-  const [first] = nodes as [StoredRepositories];
+  const [first] = nodes as [RepositoryStorage];
   const base = await create(first);
   const results = await Promise.all(nodes.flatMap((node, i) => [0, 1, 2, 3].map((j) => push(node, base, [`r${i}-${j} 0 1`]))));
   expect(results.flatMap(ok)).toEqual(Array.from({ length: 24 }, () => "ok"));

@@ -1,12 +1,12 @@
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { emptyRefTable } from "../../../src/refs/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { localPack, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
-let storage: StoredRepositories;
+let storage: RepositoryStorage;
 let beforeRecord: (() => Promise<unknown>) | undefined;
 let dir: Awaited<ReturnType<typeof tempDir>>;
 

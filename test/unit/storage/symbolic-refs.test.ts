@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
-const create = (storage: StoredRepositories) => storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
-const newest = async (storage: StoredRepositories) => (await storage.newest("a", neverAborted)) as Generation;
-const lead = (storage: StoredRepositories, name: string, target?: string) =>
+const create = (storage: RepositoryStorage) => storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
+const newest = async (storage: RepositoryStorage) => (await storage.newest("a", neverAborted)) as Generation;
+const lead = (storage: RepositoryStorage, name: string, target?: string) =>
   storage.setSymbolicRef("a", `refs/heads/${name}`, target && `refs/heads/${target}`, neverAborted);
 
 /** Two nodes on one store, and a repository with these refs. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { abortable, type Clock, neverAborted } from "../../../src/base/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { type MemoryFault, MemoryObjectStore, type StoreOp } from "../../support/storage/memory-object-store.ts";
 import { overtake, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
@@ -47,7 +47,7 @@ async function setUp(logger = silentLogger) {
   store.requests.splice(0);
   return { clock, faults, store, storage, base, setAlways: (fn: typeof always) => (always = fn) };
 }
-const newest = async (storage: StoredRepositories) => (await storage.newest("a", neverAborted)) as Generation;
+const newest = async (storage: RepositoryStorage) => (await storage.newest("a", neverAborted)) as Generation;
 const creates = (store: MemoryObjectStore) => store.requests.filter(({ op }) => op === "create").map(({ key }) => key);
 
 test("a create that was applied but not answered is found by reading the slot and reported once", async () => {

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { emptyRefTable, type LocalPack } from "../../../src/refs/index.ts";
-import type { Generation, StoredRepositories } from "../../../src/storage/index.ts";
+import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { artifactsOf } from "../../../src/storage/records/generation.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
@@ -11,7 +11,7 @@ import { localPack, provenStorage, push, refsOf } from "../../support/storage/sc
 const hour = 3_600_000;
 let nowMs: number;
 let store: MemoryObjectStore;
-let storage: StoredRepositories;
+let storage: RepositoryStorage;
 let dir: Awaited<ReturnType<typeof tempDir>>;
 
 beforeEach(async () => {

@@ -2,7 +2,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { CodedError } from "../../../base/index.ts";
 import { idsInIndex } from "../../../git/index.ts";
-import type { Artifact, StorageHousekeeping, UsedPool } from "../../../storage/index.ts";
+import type { Artifact, RepositoryStorage, UsedPool } from "../../../storage/index.ts";
 
 const parallelDownloads = 8;
 
@@ -10,12 +10,12 @@ const parallelDownloads = 8;
 export class IndexSearch {
   readonly #oids: readonly string[];
   readonly #dir: string;
-  readonly #storage: Pick<StorageHousekeeping, "purge">;
+  readonly #storage: Pick<RepositoryStorage, "purge">;
   /** By the name of the index. */
   readonly #hits = new Map<string, readonly string[]>();
 
   /** `dir` is a private directory for the downloads. */
-  constructor(oids: readonly string[], dir: string, storage: Pick<StorageHousekeeping, "purge">) {
+  constructor(oids: readonly string[], dir: string, storage: Pick<RepositoryStorage, "purge">) {
     this.#oids = oids;
     this.#dir = dir;
     this.#storage = storage;

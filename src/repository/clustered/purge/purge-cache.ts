@@ -1,11 +1,11 @@
 import { CodedError } from "../../../base/index.ts";
 import type { RepositoryCache } from "../../../cache/index.ts";
-import { artifactsOf, type RepositoryStorage, type StorageHousekeeping } from "../../../storage/index.ts";
+import { artifactsOf, type RepositoryStorage } from "../../../storage/index.ts";
 import type { HookCopies } from "../../custom-hooks/hook-copies.ts";
 import type { SharedFetches } from "../fetches/shared-fetches.ts";
 
 export interface PurgeCacheDeps {
-  readonly storage: Pick<RepositoryStorage, "newest"> & Pick<StorageHousekeeping, "purge">;
+  readonly storage: Pick<RepositoryStorage, "newest" | "purge">;
   readonly cache: RepositoryCache;
   readonly hookCopies: Pick<HookCopies, "purge">;
   readonly fetches?: SharedFetches | undefined;

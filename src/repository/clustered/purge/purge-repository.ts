@@ -1,19 +1,13 @@
 import { CodedError } from "../../../base/index.ts";
 import { oidLength } from "../../../refs/index.ts";
-import {
-  type HeldArtifact,
-  parseArtifactName,
-  type RepositoryStorage,
-  type StorageHousekeeping,
-  type UsedPool,
-} from "../../../storage/index.ts";
+import { type HeldArtifact, parseArtifactName, type RepositoryStorage, type UsedPool } from "../../../storage/index.ts";
 import type { PurgeRequest, PurgeResult } from "../../generations.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "../clustered-version.ts";
 import { IndexSearch } from "./index-search.ts";
 import { type PurgeCacheDeps, purgeCache } from "./purge-cache.ts";
 
 export interface PurgeDeps extends ClusteredVersionDeps, Pick<PurgeCacheDeps, "hookCopies"> {
-  readonly storage: RepositoryStorage & StorageHousekeeping;
+  readonly storage: RepositoryStorage;
   /** Drops the objects of a repository that no ref reaches. */
   readonly prune: (relativePath: string, signal: AbortSignal) => Promise<void>;
   /** Has every other node purge its cache. Resolves with one line for each that did not. Default: there are no other nodes. */
@@ -67,7 +61,7 @@ async function purgePool(
   pool: UsedPool,
   { objects, lfsObjects }: PurgeRequest,
   indexes: IndexSearch,
-  storage: StorageHousekeeping,
+  storage: RepositoryStorage,
   signal: AbortSignal,
 ): Promise<PurgedPool> {
   await storage.purge.recordPurge(pool, signal);

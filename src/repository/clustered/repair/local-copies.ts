@@ -1,9 +1,9 @@
 import type { RepositoryCache } from "../../../cache/index.ts";
-import { type Artifact, artifactsOf, type Generation, type StorageHousekeeping } from "../../../storage/index.ts";
+import { type Artifact, artifactsOf, type Generation, type RepositoryStorage } from "../../../storage/index.ts";
 import type { CopiesRequest, CopiesResult } from "../../generations.ts";
 
 export interface LocalCopiesDeps {
-  readonly storage: Pick<StorageHousekeeping, "repair">;
+  readonly storage: Pick<RepositoryStorage, "repair">;
   readonly cache: Pick<RepositoryCache, "onlyCopies">;
 }
 

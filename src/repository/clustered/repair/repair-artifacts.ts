@@ -11,12 +11,11 @@ import {
   isOptional,
   parseArtifactName,
   type RepositoryStorage,
-  type StorageHousekeeping,
 } from "../../../storage/index.ts";
 import type { CopyHolders } from "./copy-holders.ts";
 
 export interface RepairArtifactsDeps {
-  readonly storage: Pick<RepositoryStorage & StorageHousekeeping, "repair" | "fetchArtifact">;
+  readonly storage: Pick<RepositoryStorage, "repair" | "fetchArtifact">;
   readonly cache: Pick<RepositoryCache, "quarantine">;
   readonly git: Git;
 }

@@ -4,7 +4,7 @@ import type { OutboxEntry } from "../../../../src/hooks/index.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
 import type { RefUpdate } from "../../../../src/refs/index.ts";
 import { StoredOutbox } from "../../../../src/repository/clustered/stored-outbox.ts";
-import { createRepositoryStorage, type StoredRepositories } from "../../../../src/storage/index.ts";
+import { createRepositoryStorage, type RepositoryStorage } from "../../../../src/storage/index.ts";
 import { readAll } from "../../../support/base/read-all.ts";
 import { MemoryObjectStore } from "../../../support/storage/memory-object-store.ts";
 
@@ -15,7 +15,7 @@ const path = "a.git";
 
 let nowMs: number;
 let store: MemoryObjectStore;
-let storage: StoredRepositories;
+let storage: RepositoryStorage;
 
 beforeEach(async () => {
   nowMs = Date.now();
