@@ -47,18 +47,6 @@ if (modifiedMs(stamp) < Math.max(...sources)) {
   console.error("Building.");
   rmSync(join(root, "dist"), { recursive: true, force: true });
   run(process.execPath, [compiler, "-p", join(root, "tsconfig.json")]);
-  // Node loads a few large files faster than a thousand small ones, so the command gets our modules joined.
-  const { build } = await import("esbuild");
-  await build({
-    absWorkingDir: root,
-    entryPoints: { main: "dist/cmd/gitaly/main.js", "process-main": "dist/src/server/processes/process-main.js" },
-    outdir: "dist/command",
-    bundle: true,
-    sourcemap: true,
-    splitting: true,
-    packages: "external",
-    format: "esm",
-    platform: "node",
-  });
+  run(process.execPath, [join(root, ".ci", "bundle.mjs")]);
   writeFileSync(stamp, "");
 }

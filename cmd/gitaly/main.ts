@@ -37,8 +37,10 @@ const code = await runCli(process.argv.slice(2), io, {
   initialConfig,
   hasPassword,
   createServer: async (config) => {
+    const { createServer } = await server();
+    // Once a flag has changed, Node has to compile its built-in modules from source.
     setHeapGrowth();
-    const node = await (await server()).createServer(config);
+    const node = await createServer(config);
     // Without such a file, the signal ends the node as it ends most programs.
     if (config.audit.file !== undefined) process.on("SIGHUP", () => node.reopenLogs());
     return node;

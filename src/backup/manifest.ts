@@ -1,5 +1,5 @@
 import { parse, stringify } from "smol-toml";
-import { z } from "zod";
+import * as z from "zod";
 import { CodedError, type RepositoryName } from "../base/index.ts";
 import { keyOf, newest, readWhole, type Sink } from "./sink.ts";
 

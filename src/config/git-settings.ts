@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { parseSize } from "../base/index.ts";
 import type { Severity } from "../git/index.ts";
 

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { hourMs, key } from "./key-spec.ts";
 import { duration, flag, integer, text } from "./values.ts";
 

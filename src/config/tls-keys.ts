@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { key } from "./key-spec.ts";
 import { oneOf, text } from "./values.ts";
 

@@ -1,7 +1,7 @@
 import { isIPv6 } from "node:net";
 import { isAbsolute } from "node:path";
 import { fileURLToPath } from "node:url";
-import { z } from "zod";
+import * as z from "zod";
 import { parseAddressParts, parseDuration, parseLifetime, parseSize, standardPostgresUrl } from "../base/index.ts";
 import { maxWeight } from "../routing/index.ts";
 import { type HostPort, type ListenerSyntax, type PeerAddress, parseListenAddress, parsePeerAddress } from "./addresses.ts";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { messageText } from "./message-text.ts";
 
 /** GitLab's post-receive response. Message types other than `basic` and `alert` are formatted like `basic`. */

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { displayText } from "../base/index.ts";
 import type { WriteToClient } from "../git/index.ts";
 import { type GitlabClient, type GitlabResponse, parseResponse } from "./gitlab-client.ts";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { type Clock, CodedError, displayText, parseJson, startDeadline } from "../base/index.ts";
 import type { WriteToClient } from "../git/index.ts";
 import { type HttpPost, type HttpPostResponse, webhookSignature } from "../policy/auth/index.ts";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { CodedError } from "../base/index.ts";
 
 /** Maximum objects in one batch. Git-lfs sends 100. */

@@ -1,5 +1,4 @@
-import protobuf from "protobufjs";
-import { protoRoot, servicesIn } from "./loader.ts";
+import { type Declaration, declarationOf } from "./schema.ts";
 
 /** Describes which node serves a method's calls, from the options in the .proto files. */
 export interface MethodRoute {
@@ -20,13 +19,12 @@ const targetOverrides: Readonly<Record<string, readonly string[]>> = {
   "gitaly.ConflictsService/ResolveConflicts": ["header", "repository"],
 };
 
-let routes: ReadonlyMap<string, MethodRoute> | undefined;
+const routes = new Map<string, MethodRoute>();
 
 /** The route of a method by its full name, for example `gitaly.RefService/ListRefs`. */
 export function methodRoute(method: string): MethodRoute {
-  routes ??= readRoutes();
-  const route = routes.get(method);
-  if (!route) throw new TypeError(`no method ${method}`);
+  const route = routes.get(method) ?? routeOf(method);
+  routes.set(method, route);
   return route;
 }
 
@@ -40,18 +38,13 @@ export function valueAt(message: object, path: readonly string[]): unknown {
   return value;
 }
 
-function readRoutes(): ReadonlyMap<string, MethodRoute> {
-  return new Map(
-    servicesIn(protoRoot).flatMap((service) =>
-      service.methodsArray.map((method) => [`${service.fullName.slice(1)}/${method.name}`, routeOf(service, method)] as const),
-    ),
-  );
-}
-
-function routeOf(service: protobuf.Service, method: protobuf.Method): MethodRoute {
-  const request = method.resolvedRequestType;
-  const declared = request ? pathToTarget(request, []) : undefined;
-  const override = targetOverrides[`${service.fullName.slice(1)}/${method.name}`];
+function routeOf(fullName: string): MethodRoute {
+  const [serviceName = "", name = ""] = fullName.split("/");
+  const service = declarationOf(serviceName);
+  const method = service?.methods?.[name];
+  if (!method) throw new TypeError(`no method ${fullName}`);
+  const declared = pathToTarget(method.requestType, []);
+  const override = targetOverrides[fullName];
   const target = override ?? declared;
   const operation = optionOf(method, "op_type.op");
   const reads = operation === "ACCESSOR" || (operation === undefined && target === undefined);
@@ -60,22 +53,23 @@ function routeOf(service: protobuf.Service, method: protobuf.Method): MethodRout
 }
 
 /** Reads an option. The .proto file may write its name with the package or, inside that package, without it. */
-function optionOf(object: protobuf.ReflectionObject, name: string): unknown {
+function optionOf(object: Pick<Declaration, "options">, name: string): unknown {
   const [extension = "", ...rest] = name.split(".");
   const tail = rest.map((part) => `.${part}`).join("");
   return object.options?.[`(${extension})${tail}`] ?? object.options?.[`(gitaly.${extension})${tail}`];
 }
 
-function pathToTarget(type: protobuf.Type, ancestors: readonly protobuf.Type[]): string[] | undefined {
+function pathToTarget(type: string, ancestors: readonly string[]): string[] | undefined {
   if (ancestors.includes(type)) return undefined;
-  for (const field of type.fieldsArray) {
+  const fields = Object.entries(declarationOf(type)?.fields ?? {});
+  for (const [name, field] of fields) {
     if (optionOf(field, "target_repository") !== true) continue;
-    return field.resolvedType?.name === "ObjectPool" ? [field.name, "repository"] : [field.name];
+    return field.type === ".gitaly.ObjectPool" ? [name, "repository"] : [name];
   }
-  for (const field of type.fieldsArray) {
-    if (field.repeated || !(field.resolvedType instanceof protobuf.Type)) continue;
-    const subpath = pathToTarget(field.resolvedType, [...ancestors, type]);
-    if (subpath) return [field.name, ...subpath];
+  for (const [name, field] of fields) {
+    if (field.rule === "repeated" || !field.type.startsWith(".")) continue;
+    const subpath = pathToTarget(field.type, [...ancestors, type]);
+    if (subpath) return [name, ...subpath];
   }
   return undefined;
 }

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client, credentials, type StatusObject, status } from "@grpc/grpc-js";
 import protobuf from "protobufjs";
-import { protoRoot, servicesIn } from "../../src/proto/loader.ts";
+import { declarationOf, messageType } from "../../src/proto/schema.ts";
 import { makeHistory } from "../support/git/history.ts";
 import { git } from "../support/git/stock-git.ts";
 import { jane } from "../support/grpc/operation-user.ts";
@@ -71,16 +71,18 @@ function start(mode: "cluster" | "standalone", root: string) {
 
 /** For each list, three requests: with one short name many times, with different ref names, and with one object id. */
 function* requests(tip: string, fields: number): Generator<{ name: string; path: string; message: Uint8Array }> {
-  const methods = servicesIn(protoRoot.lookup("gitaly") as protobuf.Namespace).flatMap(({ methodsArray }) => methodsArray);
+  const methods = Object.entries(declarationOf("gitaly")?.nested ?? {}).flatMap(([service, declared]) =>
+    Object.entries(declared.methods ?? {}).map(([name, { requestType }]) => ({ service, name, requestType })),
+  );
   for (const method of methods) {
-    const type = method.resolvedRequestType as protobuf.Type;
+    const type = messageType(method.requestType);
     const encode = (message: object) => type.encode(type.fromObject(message)).finish();
     for (const list of type.fieldsArray.filter((field) => field.repeated && filled(field, "") !== undefined)) {
       for (const text of [() => "main", (at: number) => `refs/heads/${at.toString(36)}`, () => tip]) {
         const sample = filled(list, text(fields));
         const length = Math.floor(Math.min(fields / fieldCount(sample), maxMessageBytes / encode({ [list.name]: [sample] }).length));
         const message = encode({ ...otherFields(type, tip), [list.name]: Array.from({ length }, (_, at) => filled(list, text(at))) });
-        yield { name: `${method.name} ${list.name}`, path: `/gitaly.${method.parent?.name}/${method.name}`, message };
+        yield { name: `${method.name} ${list.name}`, path: `/gitaly.${method.service}/${method.name}`, message };
       }
     }
   }

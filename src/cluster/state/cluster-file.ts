@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { z } from "zod";
+import * as z from "zod";
 import { CodedError, parseJson, readFileIfExists, writeFileAtomic } from "../../base/index.ts";
 
 const isEmbedded = (url: string) => URL.canParse(url) && new URL(url).protocol === "file:" && new URL(url).host === "";

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { z } from "zod";
+import * as z from "zod";
 import { readFileIfExists, writeFileAtomic } from "../../base/index.ts";
 import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 

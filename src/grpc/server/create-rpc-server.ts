@@ -21,7 +21,6 @@ import { log } from "./observers/log.ts";
 import { metrics } from "./observers/metrics.ts";
 import { pushCallback } from "./push-callback.ts";
 import { redirect } from "./redirect.ts";
-import { DescriptorIndex } from "./reflection/descriptor-index.ts";
 import { reflectionService } from "./reflection/reflection-service.ts";
 import { Relay, relayToOwners } from "./relay/relay.ts";
 import { Response } from "./response.ts";
@@ -248,7 +247,7 @@ function stoppingError(): CodedError {
 /** The served methods, by path. */
 function methodsOf(options: RpcOptions, deps: RpcDeps, relay: Relay): ReadonlyMap<string, ServedMethod> {
   const names: string[] = [];
-  const reflection = reflectionService(new DescriptorIndex(readDescriptorSet()), () => names);
+  const reflection = reflectionService(readDescriptorSet, () => names);
   const all: ServiceMap = {
     ...deps.services,
     "grpc.health.v1.Health": healthService({ state: deps.state, clock: deps.clock, services: () => names }),

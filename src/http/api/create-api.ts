@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { z } from "zod";
+import * as z from "zod";
 import { MemoryBudget, startDeadline } from "../../base/index.ts";
 import { openPolicy, unlimitedRead } from "../../policy/admission/index.ts";
 import type { WebRequest, WebResponse, WebRoute, WebSite } from "../site/index.ts";

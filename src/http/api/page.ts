@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { ByteString } from "../../base/index.ts";
 import { encodeBytes, repositoryPath, type WebResponse } from "../site/index.ts";
 import type { ApiDeps } from "./api-deps.ts";

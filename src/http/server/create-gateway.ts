@@ -65,6 +65,10 @@ const publicRoutes: readonly (string | undefined)[] = ["/-/health", "/-/ready", 
 /** Timeout for authenticating a node-level request. */
 const admitTimeoutMs = 10_000;
 
+function noSchemas(): never {
+  throw new TypeError("the routes take no schemas");
+}
+
 class HttpGateway implements Gateway {
   readonly #options: GatewayOptions;
   readonly #deps: GatewayDeps;
@@ -89,6 +93,8 @@ class HttpGateway implements Gateway {
     this.#admission = new Admission(options, deps, this.#exchanges);
     this.#web = new WebHandler(options, deps, this.#exchanges, this.#forwarder, this.#admission);
     this.#app = fastify({
+      // No route has a schema, and the default compilers are slow to load.
+      schemaController: { compilersFactory: { buildValidator: noSchemas, buildSerializer: noSchemas } },
       // A push may take any time. The handler's idle timer detects a client that stops sending.
       requestTimeout: 0,
       keepAliveTimeout: options.keepAliveTimeoutMs,

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { type Clock, startDeadline } from "../../base/index.ts";
 import { invalidResponse } from "../common/bucket-failure.ts";
 import type { DirectAccess, SignedRequest, UploadContent } from "../common/object-store.ts";

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from "node:http";
-import { z } from "zod";
+import * as z from "zod";
 import { CodedError, parseJson } from "../../base/index.ts";
 import { type BucketFailure, bucketError, clockSkewAdvice, connectionFailure, safeCode } from "../common/bucket-failure.ts";
 

@@ -1,5 +1,5 @@
 import type { Agent } from "node:http";
-import { z } from "zod";
+import * as z from "zod";
 import type { Clock } from "../../base/index.ts";
 import { invalidResponse, unknownOutcome } from "../common/bucket-failure.ts";
 import { getByOpening, isWholeObject, toObjectStream, withoutPrefix } from "../common/bucket-reads.ts";

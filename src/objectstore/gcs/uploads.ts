@@ -1,5 +1,5 @@
 import type { Readable } from "node:stream";
-import { z } from "zod";
+import * as z from "zod";
 import { invalidResponse } from "../common/bucket-failure.ts";
 import { withFileBody } from "../common/file-body.ts";
 import type { PutBody } from "../common/object-store.ts";

@@ -1,6 +1,6 @@
 import { createHmac } from "node:crypto";
 import { LRUCache } from "lru-cache";
-import { z } from "zod";
+import * as z from "zod";
 import { type Clock, CodedError, parseJson, type Random, Semaphore, SingleFlight, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { AuthRequest, HttpAuthenticator, Principal } from "./http-authenticator.ts";

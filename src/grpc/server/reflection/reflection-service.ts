@@ -2,7 +2,7 @@ import { status } from "@grpc/grpc-js";
 import type { ServerReflectionRequest__Output } from "../../../proto/gen/grpc/reflection/v1/ServerReflectionRequest.ts";
 import type { ServerReflectionResponse } from "../../../proto/gen/grpc/reflection/v1/ServerReflectionResponse.ts";
 import type { ServiceHandlers } from "../handler.ts";
-import type { DescriptorFile, DescriptorIndex } from "./descriptor-index.ts";
+import { type DescriptorFile, DescriptorIndex } from "./descriptor-index.ts";
 
 type ResponseBody = Omit<ServerReflectionResponse, "validHost" | "originalRequest">;
 
@@ -10,7 +10,8 @@ type ResponseBody = Omit<ServerReflectionResponse, "validHost" | "originalReques
 const maxNameLength = 1024;
 
 /** Server reflection; the same handlers serve `v1` and `v1alpha`. */
-export function reflectionService(index: DescriptorIndex, services: () => readonly string[]): ServiceHandlers {
+export function reflectionService(readDescriptorSet: () => Uint8Array, services: () => readonly string[]): ServiceHandlers {
+  let index: DescriptorIndex | undefined;
   return {
     ServerReflectionInfo: async function* (
       requests: AsyncIterable<ServerReflectionRequest__Output>,
@@ -21,6 +22,7 @@ export function reflectionService(index: DescriptorIndex, services: () => readon
         if (host.length > maxNameLength || requestedName(query).length > maxNameLength) {
           yield failureResponse(status.INVALID_ARGUMENT, "name too long");
         } else {
+          index ??= new DescriptorIndex(readDescriptorSet());
           yield { validHost: host, originalRequest: request, ...responseFor(request, index, services, sent) };
         }
       }

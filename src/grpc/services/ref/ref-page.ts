@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { type ByteString, CodedError, foldCase, toByteString } from "../../../base/index.ts";
 import type { PaginationParameter__Output } from "../../../proto/gen/gitaly/PaginationParameter.ts";
 import type { RefEntry, RefView } from "../../../refs/index.ts";

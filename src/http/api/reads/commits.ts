@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { readCommits, readMailmap, toCommit, walkCommits } from "../../../operations/read/index.ts";
 import { readPolicy } from "../../../policy/admission/index.ts";
 import { openForRead } from "../../../repository/index.ts";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { ByteString } from "../../../base/index.ts";
 import { treeOid } from "../../../git/index.ts";
 import { type ChangedFile, changedFiles, mergeBase, qualifyRevision, streamRawDiff } from "../../../operations/read/index.ts";

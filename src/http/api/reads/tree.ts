@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { afterPollPhase } from "../../../base/index.ts";
 import { parseTree, typeOfMode } from "../../../git/index.ts";
 import { readPolicy } from "../../../policy/admission/index.ts";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { readPolicy, writePolicy } from "../../../policy/admission/index.ts";
 import { zeroOid } from "../../../refs/index.ts";
 import { openForRead, openForWrite } from "../../../repository/index.ts";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { afterPollPhase, type ByteString } from "../../../base/index.ts";
 import { readPolicy, writePolicy } from "../../../policy/admission/index.ts";
 import { type RefEntry, zeroOid } from "../../../refs/index.ts";

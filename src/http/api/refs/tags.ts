@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { type ByteString, trimTrailing } from "../../../base/index.ts";
 import { type NewObject, type ObjectInfo, objectIdOf } from "../../../git/index.ts";
 import { commitDecoder, readMailmap, toCommit } from "../../../operations/read/index.ts";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { type Clock, toByteString } from "../../../base/index.ts";
 import type { Signature } from "../../../operations/write/index.ts";
 

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { type Commit, type CommitDecoder, commitDecoder, type Person } from "../../../operations/read/index.ts";
 import { formatText, textSchema } from "./text.ts";
 

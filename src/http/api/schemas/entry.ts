@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { ByteString } from "../../../base/index.ts";
 import { oidSchema } from "./commit.ts";
 import { formatText, textSchema } from "./text.ts";

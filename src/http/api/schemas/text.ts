@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { type ByteString, toByteString } from "../../../base/index.ts";
 import { decodeText } from "../../../operations/read/index.ts";
 

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { type ByteString, trimTrailing } from "../../../base/index.ts";
 import { commitFiles, NewContents } from "../../../operations/write/index.ts";
 import { writePolicy } from "../../../policy/admission/index.ts";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { ByteString } from "../../../base/index.ts";
 import { AttributeRefused, type FileChange, type FileProblem, FileRefused, type NewContents } from "../../../operations/write/index.ts";
 import { ApiError } from "../api-error.ts";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { type ByteString, toByteString, trimTrailing } from "../../../base/index.ts";
 import { isAncestor } from "../../../operations/read/index.ts";
 import { type CommitsToMerge, Draft, MergeConflict, mergeCommits } from "../../../operations/write/index.ts";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { ByteString } from "../../../base/index.ts";
 import type { RefEntry } from "../../../refs/index.ts";
 import type { WebResponse } from "../../site/index.ts";

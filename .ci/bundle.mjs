@@ -1,0 +1,40 @@
+// Joins the compiled command and the packages that it imports into dist/command. Node loads a few large files much faster than
+// thousands of small ones. The libraries in dist/src import the installed packages.
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
+
+const root = dirname(dirname(fileURLToPath(import.meta.url)));
+const manifestOf = (dir) => JSON.parse(readFileSync(join(root, dir, "package.json"), "utf8"));
+const { optionalDependencies, peerDependencies } = manifestOf(".");
+/** prom-client needs the tracing API in any case. */
+const optional = Object.keys({ ...optionalDependencies, ...peerDependencies }).filter((name) => name !== "@opentelemetry/api");
+/** They load native code or WebAssembly from their own directories. */
+const withBinaries = ["bcrypt", "libpg-query", "pg-native"];
+
+const { metafile } = await build({
+  absWorkingDir: root,
+  entryPoints: { main: "dist/cmd/gitaly/main.js", "process-main": "dist/src/server/processes/process-main.js" },
+  outdir: "dist/command",
+  bundle: true,
+  splitting: true,
+  sourcemap: true,
+  sourcesContent: false,
+  metafile: true,
+  format: "esm",
+  platform: "node",
+  // The named exports of a CommonJS package are lost in a dynamic import.
+  mainFields: ["module", "main"],
+  external: [...optional, ...withBinaries],
+  // CommonJS packages require Node's modules.
+  banner: { js: 'import { createRequire as requireFrom } from "node:module"; const require = requireFrom(import.meta.url);' },
+});
+
+const packages = new Set(Object.keys(metafile.inputs).flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []));
+const notices = [...packages].sort().map((dir) => {
+  const { name, version, license } = manifestOf(dir);
+  const files = readdirSync(join(root, dir)).filter((file) => /^(licen[cs]e|notice)(-\w+)?(\.(md|txt))?$/i.test(file));
+  return [`${name} ${version} (${license})`, ...files.map((file) => readFileSync(join(root, dir, file), "utf8"))].join("\n\n");
+});
+writeFileSync(join(root, "dist", "command", "LICENSES.txt"), notices.join(`\n${"-".repeat(80)}\n`));
