@@ -118,6 +118,13 @@ const rules = parts.map((part) => ({
 
 // The folders of a part, lowest first. A folder may import only those of earlier rows, and no file at the top of its part.
 const layers = {
+  git: [
+    ["processes", "protocol"],
+    ["directories", "signing"],
+    ["archive", "fetch", "objects", "refs", "remote"],
+    ["diffs", "graph", "packing"],
+    ["push"],
+  ],
   objectstore: [["common"], ["azure", "filesystem", "gcs", "managed", "s3"]],
   storage: [
     ["records"],

@@ -17,7 +17,7 @@ import { PackLineages } from "./pack-lineages.ts";
 import { Pin } from "./pin.ts";
 import { PinnedDirs } from "./pinned-dirs.ts";
 import { purgeArtifacts } from "./purge-artifacts.ts";
-import type { CachePurge, LocalRepositoryCache, RepositoryPin } from "./repository-cache.ts";
+import type { CachePurge, LocalRepositoryCache, VersionPin } from "./repository-cache.ts";
 import { Trash } from "./trash.ts";
 
 export interface RepositoryCacheOptions {
@@ -251,7 +251,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
     return purgeArtifacts(join(this.#dir, "artifacts"), purge, deps, signal);
   }
 
-  async reportDamage(pin: RepositoryPin, signal: AbortSignal, options = { maxComparedBytes: Infinity }): Promise<number> {
+  async reportDamage(pin: VersionPin, signal: AbortSignal, options = { maxComparedBytes: Infinity }): Promise<number> {
     const broken = pin instanceof Pin ? await pin.retireBrokenDirs() : 0;
     const artifacts = [...packArtifacts(pin.generation), ...pin.generation.refTables];
     const sizeBytes = artifacts.reduce((sum, artifact) => sum + artifact.sizeBytes, 0);

@@ -6,4 +6,4 @@ export {
 export { statIfExists } from "./fs-errors.ts";
 export { refsKey } from "./git-dir.ts";
 export { commitGraphIn, linkPacks, packBaseIn } from "./hydrate.ts";
-export type { RepositoryCache, RepositoryPin } from "./repository-cache.ts";
+export type { RepositoryCache, VersionPin } from "./repository-cache.ts";

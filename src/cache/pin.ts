@@ -1,5 +1,5 @@
 import { type ByteString, CodedError, linkSignals } from "../base/index.ts";
-import type { ObjectSnapshot, RefScope, RepositorySnapshot } from "../git/index.ts";
+import type { ObjectSnapshot, RefScope, VersionDirs } from "../git/index.ts";
 import { emptyRefTable, type ObjectFormat, RefStack, type SymbolicRefs } from "../refs/index.ts";
 import type { Artifact, Generation, HeldRefTable } from "../storage/index.ts";
 import type { ArtifactCache } from "./artifact-cache.ts";
@@ -9,7 +9,7 @@ import { buildGitDir, isCompleteGitDir, type RefRange, refsKey, writePackedRefs 
 import { HeldDir } from "./held-dir.ts";
 import { fillObjectDir, isCompleteObjectDir } from "./hydrate.ts";
 import type { PinnedDirs } from "./pinned-dirs.ts";
-import type { RepositoryPin } from "./repository-cache.ts";
+import type { VersionPin } from "./repository-cache.ts";
 
 export interface PinOptions {
   readonly generation: Generation;
@@ -35,7 +35,7 @@ const maxAttempts = 3;
 const unbornHead = "refs/heads/none";
 
 /** Pins the directories of one generation. A pin needs only the ref tables, so it exists before any pack is downloaded. */
-export class Pin implements RepositoryPin {
+export class Pin implements VersionPin {
   readonly generation: Generation;
   readonly refs: RefStack;
   readonly #options: PinOptions;
@@ -73,7 +73,7 @@ export class Pin implements RepositoryPin {
     return this.#fetchedBytes;
   }
 
-  async snapshot(signal: AbortSignal, { withRefs }: { readonly withRefs: RefScope } = { withRefs: false }): Promise<RepositorySnapshot> {
+  async snapshot(signal: AbortSignal, { withRefs }: { readonly withRefs: RefScope } = { withRefs: false }): Promise<VersionDirs> {
     return await this.#withCache(signal, async (linked, isLast) => {
       const git = this.#holdGitDir(withRefs);
       const building = git.path === undefined || this.#objects.path === undefined;

@@ -1,9 +1,9 @@
-import type { RepositoryView } from "../git/index.ts";
+import type { VersionView } from "../git/index.ts";
 import type { LocalPack, RefStack } from "../refs/index.ts";
 import type { Artifact, Generation, Pack, RefTableFiles } from "../storage/index.ts";
 
 /** One generation of a repository, pinned for one call: none of its files is evicted until the pin is disposed. */
-export interface RepositoryPin extends RepositoryView, AsyncDisposable {
+export interface VersionPin extends VersionView, AsyncDisposable {
   readonly generation: Generation;
   readonly refs: RefStack;
 }
@@ -33,9 +33,9 @@ export interface RepositoryCache extends AsyncDisposable {
   readonly sizeBytes: number;
   readonly onlyCopies: OnlyCopies;
   /** Pins the newest generation at the time of the call. Errors: `repository_not_found`, and those of the storage. */
-  acquire(path: string, signal: AbortSignal): Promise<RepositoryPin>;
+  acquire(path: string, signal: AbortSignal): Promise<VersionPin>;
   /** Pins a given generation. A publisher needs that to check a push against another base. */
-  acquireGeneration(generation: Generation, signal: AbortSignal): Promise<RepositoryPin>;
+  acquireGeneration(generation: Generation, signal: AbortSignal): Promise<VersionPin>;
   /**
    * Downloads what the newest generation needs and the cache lacks, so that the next read finds it there, and evicts the packs that it
    * replaced. Returns the number of bytes. Errors: those of `acquire`, `limit_exceeded` if the disk is full or the missing packs
@@ -67,7 +67,7 @@ export interface RepositoryCache extends AsyncDisposable {
    *
    * @returns how many files and directories were damaged; 0 means that a retry is pointless.
    */
-  reportDamage(pin: RepositoryPin, signal: AbortSignal, options?: { readonly maxComparedBytes: number }): Promise<number>;
+  reportDamage(pin: VersionPin, signal: AbortSignal, options?: { readonly maxComparedBytes: number }): Promise<number>;
 }
 
 /** The cache with what only its owner needs. */

@@ -1,11 +1,11 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { CodedError, mapInSlices, toByteString } from "../base/index.ts";
+import { type ScratchDeps, ScratchRepository } from "./directories/scratch-repository.ts";
+import type { VersionView } from "./directories/version-view.ts";
 import { gitFailed } from "./processes/process-gate.ts";
 import { readOutput } from "./processes/read-output.ts";
 import type { ChildExit } from "./processes/spawner.ts";
-import type { RepositoryView } from "./repository-view.ts";
-import { type ScratchDeps, ScratchRepository } from "./scratch-repository.ts";
 
 /** What to remove from a history. */
 export interface HistoryFilter {
@@ -24,7 +24,7 @@ const commonFlags = ["--partial", "--force", "--replace-refs=update-no-add", "--
  */
 export async function filterHistory(
   deps: ScratchDeps,
-  view: RepositoryView,
+  view: VersionView,
   { blobs, redactions }: HistoryFilter,
   signal: AbortSignal,
 ): Promise<ScratchRepository> {

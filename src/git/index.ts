@@ -1,35 +1,28 @@
 export { readArchiveRequest } from "./archive/upload-archive.ts";
 export { createGit, defaultGitOptions, type GitOptions } from "./create-git.ts";
+export type { ConfigEntry } from "./directories/config.ts";
+export { initGitDir } from "./directories/scratch-repository.ts";
+export type { ObjectSnapshot, RefScope, VersionDirs, VersionView } from "./directories/version-view.ts";
 export { type CloneRequest, openRequest } from "./fetch/clone-request.ts";
 export { emptyPack, packfileUrisResponse, type RemotePack } from "./fetch/clone-response.ts";
 export { type FetchCommand, readFetchRequest } from "./fetch/fetch-request.ts";
 export { Negotiation, type NegotiationStatistics } from "./fetch/negotiation.ts";
-export { isReportedToClient } from "./fetch/reported-failure.ts";
+export type { UploadPackOptions } from "./fetch/upload-pack.ts";
+export { isReportedToClient } from "./fetch/upload-pack.ts";
 export type { HistoryFilter } from "./filter-history.ts";
-export type {
-  AdvertiseOptions,
-  ConfigEntry,
-  Git,
-  GitObject,
-  GitService,
-  GraphRequest,
-  KnownObjects,
-  ObjectInfo,
-  OpenQuarantine,
-  ReadCommand,
-  ReadObjectOptions,
-  UploadPackOptions,
-  WriteToClient,
-} from "./git.ts";
+export type { Git, KnownObjects, OpenQuarantine, WriteToClient } from "./git.ts";
 export type { CommitGraph } from "./graph/commit-graph.ts";
+export type { GraphRequest } from "./graph/graph-reader.ts";
 export { PathKey } from "./graph/path-key.ts";
-export { initGitDir } from "./init-git-dir.ts";
 export { allAlternates, alternatesFile, readAlternates } from "./objects/alternates.ts";
+export type { GitObject, ObjectInfo } from "./objects/catfile.ts";
 export { allIds, areCommitsIndexed, idsInIndex } from "./objects/index-ids.ts";
+export { type LargeObject, makePack, type NewObject, objectIdOf, treeContent, treeOid } from "./objects/make-pack.ts";
 export type { ObjectDraft } from "./objects/object-draft.ts";
 export { objectFiles } from "./objects/object-files.ts";
-export { treeContent, treeOid } from "./objects/own-trees.ts";
+export type { ReadObjectOptions } from "./objects/object-reader.ts";
 export { findTreeEntry, isSymbolicLink, parseTree, type TreeEntry, typeOfMode } from "./objects/parse-tree.ts";
+export type { ReadCommand } from "./objects/read-command.ts";
 export { minObjectsForGraph } from "./packing/commit-graph.ts";
 export type { GcOptions } from "./packing/gc.ts";
 export { maxTopicObjects } from "./packing/layers.ts";
@@ -41,7 +34,8 @@ export type { HookDirectories } from "./processes/hook-environment.ts";
 export { readLines, readRequestLines } from "./processes/read-lines.ts";
 export type { ProgramOutput } from "./processes/run-interactive.ts";
 export { abortOnReturn } from "./protocol/abort-on-return.ts";
-export { refusal } from "./protocol/refusal.ts";
+export type { AdvertiseOptions, GitService } from "./protocol/ref-advertisement.ts";
+export { refusal } from "./protocol/ref-advertisement.ts";
 export { RequestSplitter } from "./protocol/request-splitter.ts";
 export { sideBand } from "./protocol/side-band.ts";
 export { untilAborted } from "./protocol/until-aborted.ts";
@@ -49,7 +43,6 @@ export { type BundleHeader, type OpenBundle, openBundle } from "./push/bundle.ts
 export type { CheckedTogether } from "./push/check-together.ts";
 export type { Severity, Strictness } from "./push/fsck-flags.ts";
 export type { WholePack } from "./push/join-packs.ts";
-export { type LargeObject, makePack, type NewObject, objectIdOf } from "./push/make-pack.ts";
 export { PushBody } from "./push/push-body.ts";
 export type { MessageQueue } from "./push/push-progress.ts";
 export { outcomeUnknownError, type PushOutcome, type PushReport, reportOf, unknownOutcome } from "./push/push-report.ts";
@@ -58,7 +51,6 @@ export { unpackProblem } from "./push/unpack-problem.ts";
 export type { RefTransaction } from "./refs/ref-transaction.ts";
 export type { Remote } from "./remote/remote-address.ts";
 export type { RemoteFetch, RemoteRefs } from "./remote/remote-session.ts";
-export type { ObjectSnapshot, RefScope, RepositorySnapshot, RepositoryView } from "./repository-view.ts";
 export type { Verify } from "./signing/openpgp-keyring.ts";
 export { readSignatureClaims } from "./signing/openpgp-signature.ts";
 export type { Signer, SignerOptions } from "./signing/signer.ts";

@@ -1,6 +1,6 @@
 import { basename } from "node:path";
 import { CodedError, type QuarantineName, quarantinePath, type RepositoryName } from "../base/index.ts";
-import type { RepositoryView } from "../git/index.ts";
+import type { VersionView } from "../git/index.ts";
 import type { ExposedObjects } from "../hooks/index.ts";
 
 /** The objects of a push that a request may read. */
@@ -32,7 +32,7 @@ export class QuarantineRegistry {
 }
 
 /** The view of a repository with the objects of a push to it. */
-export function withPush(view: RepositoryView, { objectDir, isAlone }: PushObjects): RepositoryView {
+export function withPush(view: VersionView, { objectDir, isAlone }: PushObjects): VersionView {
   const { objectFormat, head, refs, symbolicRefs } = view;
   return {
     objectFormat,

@@ -12,8 +12,8 @@ import type {
   PushReport,
   ReadCommand,
   ReadObjectOptions,
-  RepositoryView,
   UploadPackOptions,
+  VersionView,
 } from "../git/index.ts";
 import type { ObjectFormat, ProtectedBranches, ProtectionChange, RefResult, RefSnapshot } from "../refs/index.ts";
 import type { CustomHooks, HookFile } from "./custom-hooks/custom-hooks.ts";
@@ -88,7 +88,7 @@ export interface RepositoryVersion extends RefSnapshot, AsyncDisposable {
    * Runs `work` on the version's directories. If it fails because files are damaged, repairs them and runs it once
    * more.
    */
-  read<T>(work: (view: RepositoryView) => Promise<T>, signal: AbortSignal): Promise<T>;
+  read<T>(work: (view: VersionView) => Promise<T>, signal: AbortSignal): Promise<T>;
 
   /** Runs `git fsck`. Resolves with its findings, one per line; "" if there are none. Errors: `git_failed`. */
   fsck(signal: AbortSignal): Promise<ByteString>;

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { CodedError, checkRelativePath } from "../../src/base/index.ts";
 import { lsRefs } from "../../src/git/fetch/ls-refs.ts";
-import type { RepositoryView } from "../../src/git/index.ts";
+import type { VersionView } from "../../src/git/index.ts";
 import { encodePkt, PktReader } from "../../src/git/protocol/pkt-line.ts";
 import { parseCommit } from "../../src/grpc/services/commit/parse-commit.ts";
 import { pageToken, pageTokenName } from "../../src/grpc/services/ref/ref-page.ts";
@@ -15,7 +15,7 @@ import { sized, testSeed } from "../support/project/soak.ts";
 const runs = { seed: testSeed(), numRuns: sized({ ci: 1000, soak: 10_000 }) };
 const bytes = fc.uint8Array({ maxLength: 60 }).map((array) => Buffer.from(array).toString("latin1"));
 const oid = "1".repeat(40);
-const view: RepositoryView = {
+const view: VersionView = {
   objectFormat: "sha1",
   head: "refs/heads/main",
   symbolicRefs: new Map(),

@@ -1,10 +1,10 @@
 import { Readable } from "node:stream";
 import { CodedError } from "../../base/index.ts";
+import type { VersionView } from "../directories/version-view.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
 import { type ProgramOutput, runInteractive } from "../processes/run-interactive.ts";
 import { encodePkt, flushPkt, PktReader } from "../protocol/pkt-line.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
-import type { RepositoryView } from "../repository-view.ts";
 
 /** Git takes no more. */
 const maxArguments = 64;
@@ -44,7 +44,7 @@ export async function readArchiveRequest(stdin: AsyncIterable<Uint8Array>, signa
 /** Serves `git archive --remote`. Errors: `git_failed`. */
 export async function* uploadArchive(
   gate: ProcessGate,
-  view: RepositoryView,
+  view: VersionView,
   request: Uint8Array,
   signal: AbortSignal,
 ): AsyncGenerator<ProgramOutput, void, undefined> {

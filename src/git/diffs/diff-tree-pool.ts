@@ -1,9 +1,9 @@
 import { type Clock, neverAborted, type Random, randomHex } from "../../base/index.ts";
 import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
-import type { ReadCommand } from "../git.ts";
+import type { VersionDirs, VersionView } from "../directories/version-view.ts";
 import type { CatfilePool } from "../objects/catfile-pool.ts";
+import type { ReadCommand } from "../objects/read-command.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
-import type { RepositorySnapshot, RepositoryView } from "../repository-view.ts";
 import { DiffTreeProcess, type TreeIds } from "./diff-tree-process.ts";
 
 export interface DiffTreePoolDeps extends MonitorDeps {
@@ -39,7 +39,7 @@ export class DiffTreePool implements AsyncDisposable {
   }
 
   /** The output of a plain diff of two revisions. Undefined if the command needs a process of its own. */
-  async output(view: RepositoryView, command: ReadCommand, signal: AbortSignal): Promise<AsyncIterable<Uint8Array> | undefined> {
+  async output(view: VersionView, command: ReadCommand, signal: AbortSignal): Promise<AsyncIterable<Uint8Array> | undefined> {
     const { flags, revisions = [], paths = [], input, withRefs, trees: ownTrees = [], draft, attributesFile } = command;
     const isPlain = paths.length + ownTrees.length === 0 && input === undefined && !withRefs && !draft && attributesFile === undefined;
     if (command.command !== "diff-tree" || revisions.length !== 2 || !isPlain) return undefined;
@@ -59,7 +59,7 @@ export class DiffTreePool implements AsyncDisposable {
   }
 
   async *#diff(
-    directories: RepositorySnapshot,
+    directories: VersionDirs,
     attributesOid: string | undefined,
     flags: readonly string[],
     trees: TreeIds,

@@ -1,11 +1,11 @@
 import { CodedError } from "../../base/index.ts";
-import type { UploadPackOptions } from "../git.ts";
+import type { VersionView } from "../directories/version-view.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
 import { type ProgramOutput, runInteractive } from "../processes/run-interactive.ts";
 import { delimPkt, encodePkt, flushPkt, PktReader } from "../protocol/pkt-line.ts";
 import { protocolVersion } from "../protocol/ref-advertisement.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import type { UploadPackOptions } from "./upload-pack.ts";
 
 export interface NegotiatedFetchLimits {
   readonly maxRequestBytes: number;
@@ -23,7 +23,7 @@ const unlimited = { maxBytes: Number.MAX_SAFE_INTEGER };
 export async function* negotiatedFetch(
   gate: ProcessGate,
   { maxRequestBytes }: NegotiatedFetchLimits,
-  view: RepositoryView,
+  view: VersionView,
   stdin: AsyncIterable<Uint8Array>,
   { gitProtocol, signal, startPacking, onlyListed, hideRefs = [] }: UploadPackOptions,
 ): AsyncGenerator<ProgramOutput, void, undefined> {

@@ -1,4 +1,4 @@
-import { boundedChunks } from "../protocol/bounded-chunks.ts";
+import { boundedChunks } from "../protocol/join-packets.ts";
 import { PktScanner } from "../protocol/pkt-scanner.ts";
 
 /** What a client sent in a fetch before its "done". */

@@ -1,21 +1,35 @@
-import { CodedError, type MemoryBudget } from "../../base/index.ts";
+import { type ByteString, CodedError, type MemoryBudget } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { type RefSnapshot, withoutHidden } from "../../refs/index.ts";
-import type { UploadPackOptions } from "../git.ts";
+import type { RefScope, VersionView } from "../directories/version-view.ts";
 import { feed } from "../processes/feed.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { type GitChild, gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { withoutLocalPaths } from "../processes/redact-paths.ts";
 import type { ChildExit } from "../processes/spawner.ts";
 import { abortOnReturn } from "../protocol/abort-on-return.ts";
-import { boundedChunks } from "../protocol/bounded-chunks.ts";
+import { boundedChunks } from "../protocol/join-packets.ts";
 import { encodePkt, PktReader } from "../protocol/pkt-line.ts";
 import { protocolVersion } from "../protocol/ref-advertisement.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
-import type { RepositoryView } from "../repository-view.ts";
 import { FetchSession } from "./fetch-session.ts";
 import { lsRefs } from "./ls-refs.ts";
-import { reportedFailure } from "./reported-failure.ts";
+
+export interface UploadPackOptions {
+  /** "", "version=1" or "version=2". Any other value is treated as "". */
+  readonly gitProtocol: string;
+  readonly signal: AbortSignal;
+  /** Acquires a permit to generate a pack for this client. Errors: `limit_exceeded`, the signal's reason. Default: no limit. */
+  readonly startPacking?: (signal: AbortSignal) => Promise<Disposable | undefined>;
+  /** Refs that are not listed, as values of `transfer.hideRefs`. Their objects can be fetched by id all the same, unless `onlyListed` forbids it. */
+  readonly hideRefs?: readonly ByteString[] | undefined;
+  /** Whether clients get only objects that the listed refs reach. As in git, those of protocol version 2 get any object. Default false. */
+  readonly onlyListed?: boolean | undefined;
+  /** The refs that the response depends on, if the caller has parsed the request. Default: all. */
+  readonly withRefs?: RefScope;
+  /** Called with `git_failed` if git fails, even if the response reports the failure to the client. */
+  readonly onFailure?: ((error: CodedError) => void) | undefined;
+}
 
 export interface UploadPackLimits {
   /** A request may have this many bytes. Default: 128 MiB. */
@@ -38,15 +52,11 @@ export class UploadPack {
     this.#deps = deps;
   }
 
-  serve(view: RepositoryView, body: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncIterable<Uint8Array> {
+  serve(view: VersionView, body: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncIterable<Uint8Array> {
     return abortOnReturn(options.signal, (signal) => this.#run(view, body, { ...options, signal }));
   }
 
-  async *#run(
-    view: RepositoryView,
-    body: AsyncIterable<Uint8Array>,
-    options: UploadPackOptions,
-  ): AsyncGenerator<Uint8Array, void, undefined> {
+  async *#run(view: VersionView, body: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncGenerator<Uint8Array, void, undefined> {
     const reader = new PktReader({ maxBytes: this.#limits.maxRequestBytes }, untilAborted(body, options.signal));
     try {
       const first = await reader.next();
@@ -78,7 +88,7 @@ export class UploadPack {
   }
 
   async *#runChild(
-    view: RepositoryView,
+    view: VersionView,
     request: AsyncIterable<Uint8Array>,
     { gitProtocol, signal, startPacking, onFailure, onlyListed, hideRefs = [], withRefs = true }: UploadPackOptions,
   ): AsyncGenerator<Uint8Array, void, undefined> {
@@ -152,4 +162,14 @@ async function feedRequest(request: AsyncIterable<Uint8Array>, child: GitChild, 
   // The rest of the request will never come: the child must stop waiting for it.
   if (result.error !== undefined) child.stdin.end();
   return result.error;
+}
+
+/** Marks a failure whose reason was sent to the client. */
+function reportedFailure({ code, message, fields }: CodedError): CodedError {
+  return new CodedError(code, message, { ...fields, answered: true });
+}
+
+/** Whether the response to a failed fetch ended with a protocol error message. Such a response is complete and needs no other error. */
+export function isReportedToClient(error: unknown): boolean {
+  return CodedError.is(error) && error.fields["answered"] === true;
 }

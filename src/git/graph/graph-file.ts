@@ -1,8 +1,8 @@
 import { subtle } from "node:crypto";
 import { runInSlices, type Steps } from "../../base/index.ts";
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
+import { chunkOffsets } from "../objects/commit-graph-info.ts";
 import type { CommitGraph, GraphLayer } from "./commit-graph.ts";
-import { chunkOffsets } from "./graph-info.ts";
 import type { PathKey } from "./path-key.ts";
 
 const noParent = 0x70000000;

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { LRUCache } from "lru-cache";
 import { errnoOf, SingleFlight } from "../../base/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
+import type { ObjectSnapshot } from "../directories/version-view.ts";
 import { allAlternates } from "../objects/alternates.ts";
-import type { ObjectSnapshot } from "../repository-view.ts";
 import { CommitGraph } from "./commit-graph.ts";
 import { GraphFile } from "./graph-file.ts";
 

@@ -1,25 +1,33 @@
 import { LRUCache } from "lru-cache";
 import { runInSlices, type Steps } from "../../base/index.ts";
-import type { Git, GraphRequest } from "../git.ts";
+import { objectsOf, type VersionView } from "../directories/version-view.ts";
+import type { CommandOutput } from "../objects/read-command.ts";
 import { readLines } from "../processes/read-lines.ts";
-import { objectsOf, type RepositoryView } from "../repository-view.ts";
 import { CommitGraph } from "./commit-graph.ts";
 import { GraphFiles } from "./graph-files.ts";
 import { type CommitLinks, NewerCommits } from "./newer-commits.ts";
 
+/** Which history a commit graph must have. */
+export interface GraphRequest {
+  /** Full ids of commits that the repository has. */
+  readonly tips: readonly string[];
+  /** How many commits that are in no commit-graph file are worth reading, at a few microseconds each. */
+  readonly maxNewer: number;
+}
+
 /** Provides the history of commits in memory: from git's commit-graph files, and from one `git log` for the commits that are newer. */
 export class GraphReader {
-  readonly #runGit: Git["output"];
+  readonly #runGit: CommandOutput;
   readonly #files = new GraphFiles();
   /** An id determines the commit's links, so all repositories share this. */
   readonly #links = new LRUCache<string, CommitLinks>({ maxSize: 100_000, sizeCalculation: ({ parents }) => 1 + parents.length });
 
-  constructor(runGit: Git["output"]) {
+  constructor(runGit: CommandOutput) {
     this.#runGit = runGit;
   }
 
   /** Undefined if too many commits are newer, or a tip is no full commit id. Errors: `git_failed`. */
-  async read(view: RepositoryView, { tips, maxNewer }: GraphRequest, signal: AbortSignal): Promise<CommitGraph | undefined> {
+  async read(view: VersionView, { tips, maxNewer }: GraphRequest, signal: AbortSignal): Promise<CommitGraph | undefined> {
     if (!tips.every((oid) => /^[0-9a-f]{40,64}$/.test(oid))) return undefined;
     const objects = await objectsOf(view, signal);
     // Git shows other parents than the commits have there, and ignores the files too.
@@ -48,7 +56,7 @@ export class GraphReader {
   }
 
   /** Git lists a commit only after one of its children, so each missing commit comes up. It also lists stored ones, which count as read. */
-  async #readMissing(view: RepositoryView, search: Search, signal: AbortSignal): Promise<void> {
+  async #readMissing(view: VersionView, search: Search, signal: AbortSignal): Promise<void> {
     const input = Array.from(search.missing, (oid) => `${oid}\n`).join("");
     const flags = ["--stdin", "--format=%H %T %P", `--max-count=${2 * search.maxNewer}`];
     for await (const lines of readLines(this.#runGit(view, { command: "log", flags, input }, signal))) {

@@ -4,8 +4,8 @@ import { type Clock, CodedError, errnoOf, Mutex, makeDir, neverAborted, Semaphor
 import type { Counter, Metrics } from "../../observability/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
+import { type ObjectSnapshot, objectsOf, type VersionView } from "../directories/version-view.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
-import { type ObjectSnapshot, objectsOf, type RepositoryView } from "../repository-view.ts";
 import { Catfile } from "./catfile.ts";
 
 export interface CatfilePoolOptions {
@@ -65,7 +65,7 @@ export class CatfilePool implements AsyncDisposable {
   }
 
   /** Calls `use` with the process of `view`'s object directory. If the process dies, `use` runs once more with a new one. */
-  async with<T>(view: RepositoryView, signal: AbortSignal, use: (catfile: Catfile) => Promise<T>): Promise<T> {
+  async with<T>(view: VersionView, signal: AbortSignal, use: (catfile: Catfile) => Promise<T>): Promise<T> {
     const objects = await objectsOf(view, signal);
     const key = [objects.objectDir, objects.objectsVersion, ...(objects.alternates ?? [])].join("\0");
     for (let attempt = 1; ; attempt++) {

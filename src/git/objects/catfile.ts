@@ -1,8 +1,18 @@
 import { LRUCache } from "lru-cache";
 import { abortable, CodedError } from "../../base/index.ts";
-import type { GitObject, ObjectInfo } from "../git.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { type GitChild, gitFailed, type ProcessGate } from "../processes/process-gate.ts";
+
+/** An object without its content. */
+export interface ObjectInfo {
+  readonly oid: string;
+  readonly type: "commit" | "tree" | "blob" | "tag";
+  readonly sizeBytes: number;
+}
+
+export interface GitObject extends ObjectInfo {
+  readonly content: Uint8Array;
+}
 
 interface PendingRequest {
   readonly withContent: boolean;

@@ -1,6 +1,6 @@
 import { forEachInSlices } from "../../base/index.ts";
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
-import { readCommitGraphInfo } from "../graph/graph-info.ts";
+import { readCommitGraphInfo } from "./commit-graph-info.ts";
 import { RandomAccessFile } from "./random-access-file.ts";
 
 const headerBytes = 8;

@@ -6,8 +6,8 @@ import { constants, deflate, inflateSync } from "node:zlib";
 import { errnoOf } from "../../base/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 import type { TaskTracker } from "../../tasks/index.ts";
-import { privateSubdirectory } from "../private-subdirectory.ts";
-import { type NewObject, objectIdOf } from "../push/make-pack.ts";
+import { privateSubdirectory } from "../processes/private-subdirectory.ts";
+import { type NewObject, objectIdOf } from "./make-pack.ts";
 
 const compress = promisify(deflate);
 /** Yields to the event loop after this many folders. */

@@ -1,11 +1,21 @@
 import { type ByteString, CodedError, nextSlice, Slices } from "../../base/index.ts";
 import { oidLength, resolveRevision } from "../../refs/index.ts";
-import type { GitObject, ObjectInfo, ReadObjectOptions } from "../git.ts";
-import { objectsOf, type RepositoryView } from "../repository-view.ts";
-import type { Catfile } from "./catfile.ts";
+import { objectsOf, type VersionView } from "../directories/version-view.ts";
+import type { Catfile, GitObject, ObjectInfo } from "./catfile.ts";
 import type { CatfilePool } from "./catfile-pool.ts";
 import { missingObject } from "./missing-object.ts";
 import { findTreeEntry, typeOfMode } from "./parse-tree.ts";
+
+/** Selects the object that a revision resolves to. */
+export interface ReadObjectOptions {
+  /** What the revision is peeled to. Default: nothing is peeled. */
+  readonly as?: "any" | "commit" | "tree";
+  /** A path below the tree of the revision, without a slash at its ends. Default: the revision's own object. */
+  readonly path?: ByteString;
+}
+
+/** Requests to `cat-file` that run at once. */
+const batchSize = 256;
 
 /** Larger trees are refused. */
 const maxTreeBytes = 64 * 1024 * 1024;
@@ -32,7 +42,7 @@ export class ObjectReader {
    * Undefined if the revision does not resolve. Errors: `corrupt` if a ref or an object references a missing object, `invalid_argument`,
    * `limit_exceeded`, `git_failed`.
    */
-  async read(view: RepositoryView, revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<GitObject | undefined> {
+  async read(view: VersionView, revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<GitObject | undefined> {
     return await this.#find(view, revision, options, signal, async (catfile, name, { lasting }) => {
       const cached = catfile.cached(name);
       if (cached) return cached;
@@ -58,7 +68,7 @@ export class ObjectReader {
    * Errors: `invalid_argument`, `git_failed`.
    */
   async readMany(
-    view: RepositoryView,
+    view: VersionView,
     revisions: readonly ByteString[],
     as: "commit" | "tree" | "tag",
     signal: AbortSignal,
@@ -76,7 +86,7 @@ export class ObjectReader {
 
   /** The object without its content, of any size. Errors: those of `read`. */
   async describe(
-    view: RepositoryView,
+    view: VersionView,
     revision: ByteString,
     options: ReadObjectOptions,
     signal: AbortSignal,
@@ -91,7 +101,7 @@ export class ObjectReader {
 
   /** Calls `lookUp` with a name for `cat-file`. `lasting` means that the name always resolves to the same object. */
   async #find<T>(
-    view: RepositoryView,
+    view: VersionView,
     revision: ByteString,
     { as = "any", path = "" }: ReadObjectOptions,
     signal: AbortSignal,
@@ -149,4 +159,18 @@ async function followPath(catfile: Catfile, root: string, path: ByteString, sign
     }
   }
   return oid;
+}
+
+/** Maps each annotated tag among `oids` to its peeled object. Missing objects are left out. */
+export async function peelTags(catfile: Catfile, oids: readonly string[], signal: AbortSignal): Promise<ReadonlyMap<string, string>> {
+  const peeled = new Map<string, string>();
+  for (let at = 0; at < oids.length; at += batchSize) {
+    const batch = oids.slice(at, at + batchSize);
+    const found = await Promise.all(batch.map((oid) => catfile.info(`${oid}^{}`, signal)));
+    for (const [index, oid] of batch.entries()) {
+      const target = found[index]?.oid;
+      if (target !== undefined && target !== oid) peeled.set(oid, target);
+    }
+  }
+  return peeled;
 }

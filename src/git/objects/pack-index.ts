@@ -1,6 +1,6 @@
 import { CodedError } from "../../base/index.ts";
 import type { LocalPack, ObjectFormat } from "../../refs/index.ts";
-import type { GitObject } from "../git.ts";
+import type { GitObject } from "./catfile.ts";
 import { RandomAccessFile } from "./random-access-file.ts";
 
 const headerBytes = 8;

@@ -1,22 +1,17 @@
 import { join } from "node:path";
 import { CodedError } from "../../base/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
+import type { VersionDirs, VersionView } from "../directories/version-view.ts";
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
 import { joinLines } from "../protocol/join-packets.ts";
-import type { RepositorySnapshot, RepositoryView } from "../repository-view.ts";
 import { countPackedObjects } from "./count-packed.ts";
 
 /**
  * Whether the repository's packs hold the history of `tips` and nothing else. Costs little if they have a bitmap. Errors: `git_failed`, also
  * if an object of that history is missing.
  */
-export async function holdsExactly(
-  gate: ProcessGate,
-  view: RepositoryView,
-  tips: ReadonlySet<string>,
-  signal: AbortSignal,
-): Promise<boolean> {
+export async function holdsExactly(gate: ProcessGate, view: VersionView, tips: ReadonlySet<string>, signal: AbortSignal): Promise<boolean> {
   const directories = await view.snapshot(signal);
   const packed = await countPackedObjects(join(directories.objectDir, "pack"), view.objectFormat);
   if (packed === 0 || tips.size === 0) return packed === 0 && tips.size === 0;
@@ -28,19 +23,14 @@ export async function holdsExactly(
 }
 
 /** How many bytes the history of `tips` takes in the repository's packs. Costs little if they have a bitmap. Errors: `git_failed`. */
-export async function historyBytes(
-  gate: ProcessGate,
-  view: RepositoryView,
-  tips: ReadonlySet<string>,
-  signal: AbortSignal,
-): Promise<number> {
+export async function historyBytes(gate: ProcessGate, view: VersionView, tips: ReadonlySet<string>, signal: AbortSignal): Promise<number> {
   return await measureHistory(gate, "--disk-usage", await view.snapshot(signal), tips, signal);
 }
 
 async function measureHistory(
   gate: ProcessGate,
   measure: "--count" | "--disk-usage",
-  directories: RepositorySnapshot,
+  directories: VersionDirs,
   tips: ReadonlySet<string>,
   signal: AbortSignal,
 ): Promise<number> {
@@ -53,7 +43,7 @@ async function measureHistory(
 /** Writes a pack with the history of `tips`, and nothing else, into a directory. Undefined without tips. Errors: `git_failed`. */
 export async function packHistory(
   gate: ProcessGate,
-  view: RepositoryView,
+  view: VersionView,
   tips: ReadonlySet<string>,
   dir: string,
   signal: AbortSignal,
@@ -73,7 +63,7 @@ export async function packHistory(
 /** Runs `git fsck --full` and returns its findings, one per line. Empty if there are none. */
 export async function fsck(
   gate: ProcessGate,
-  view: RepositoryView,
+  view: VersionView,
   config: Readonly<Record<string, string>>,
   signal: AbortSignal,
 ): Promise<string> {

@@ -2,7 +2,7 @@ import { readFile, stat } from "node:fs/promises";
 import { constants, inflateSync } from "node:zlib";
 import { errnoOf } from "../../base/index.ts";
 import { type LocalPack, type ObjectFormat, oidLength } from "../../refs/index.ts";
-import type { GitObject } from "../git.ts";
+import type { GitObject } from "./catfile.ts";
 import { backwardOffset, entryTypes, namesOffset, offsetDelta, refDelta } from "./pack-index.ts";
 
 /** Within these, decoding takes less time than starting a child. */

@@ -1,10 +1,10 @@
 import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { readCommitGraphInfo } from "../graph/graph-info.ts";
+import type { VersionDirs } from "../directories/version-view.ts";
 import { alternatesFile } from "../objects/alternates.ts";
+import { readCommitGraphInfo } from "../objects/commit-graph-info.ts";
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
-import type { RepositorySnapshot } from "../repository-view.ts";
 import { type PackingJob, runGit } from "./pack-commands.ts";
 import { exists } from "./packed-files.ts";
 
@@ -29,7 +29,7 @@ export async function writeCommitGraph(job: PackingJob, tips: Iterable<string>):
  */
 export async function updateCommitGraphChain(
   gate: ProcessGate,
-  directories: RepositorySnapshot,
+  directories: VersionDirs,
   { rewrites }: { readonly rewrites: boolean },
   signal: AbortSignal,
 ): Promise<void> {

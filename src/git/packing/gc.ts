@@ -1,6 +1,6 @@
+import type { VersionDirs } from "../directories/version-view.ts";
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
-import type { RepositorySnapshot } from "../repository-view.ts";
 import { updateCommitGraphChain } from "./commit-graph.ts";
 
 /** Options for `git gc` in a standalone repository. */
@@ -12,12 +12,7 @@ export interface GcOptions {
 }
 
 /** Runs `git gc` and updates the commit-graph, at low priority. Errors: `git_failed`. */
-export async function gc(
-  gate: ProcessGate,
-  directories: RepositorySnapshot,
-  { all, prunes }: GcOptions,
-  signal: AbortSignal,
-): Promise<void> {
+export async function gc(gate: ProcessGate, directories: VersionDirs, { all, prunes }: GcOptions, signal: AbortSignal): Promise<void> {
   const flags = ["--quiet", prunes ? "--prune=30.minutes.ago" : "--no-prune", ...(all ? [] : ["--auto"])];
   const { exit } = await readOutput(gate, { command: "gc", flags, directories, background: true }, "", signal);
   if (exit.code !== 0) throw gitFailed("gc", exit);

@@ -2,8 +2,8 @@ import { link } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { forEachInSlices } from "../../base/index.ts";
 import { type LocalPack, listRefs, type ObjectFormat, type PackLayer, type RefEntry, type RefSnapshot } from "../../refs/index.ts";
+import { writeGitDir } from "../directories/scratch-repository.ts";
 import { idsInIndex } from "../objects/index-ids.ts";
-import { writeGitDir } from "../scratch-repository.ts";
 import { countHistory, omitting, type PackingJob, packObjects, range, runGit } from "./pack-commands.ts";
 
 /** The refs whose history is packed. */

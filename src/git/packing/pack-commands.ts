@@ -1,6 +1,6 @@
 import { basename, join } from "node:path";
 import { makeDir } from "../../base/index.ts";
-import type { LocalPack } from "../../refs/index.ts";
+import type { LocalPack, ObjectFormat } from "../../refs/index.ts";
 import type { GitCommand } from "../processes/command-table.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
@@ -70,4 +70,12 @@ export function omitting(packs: readonly Pick<LocalPack, "packFile">[]): readonl
 export function* range(tips: Iterable<string>, excluded: Iterable<string>): Iterable<string> {
   yield* tips;
   for (const oid of excluded) yield `^${oid}`;
+}
+
+/** Writes the index of a complete pack beside it, and returns the index's path. `packFile` ends in ".pack". Errors: `git_failed`. */
+export async function indexPackFile(gate: ProcessGate, packFile: string, objectFormat: ObjectFormat, signal: AbortSignal): Promise<string> {
+  const flags = ["--no-rev-index", `--object-format=${objectFormat}`];
+  const { exit } = await readOutput(gate, { command: "index-pack", flags, operands: { path: packFile } }, "", signal);
+  if (exit.code !== 0) throw gitFailed("index-pack", exit);
+  return packFile.replace(/\.pack$/, ".idx");
 }

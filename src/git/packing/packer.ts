@@ -2,10 +2,10 @@ import { readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { CodedError } from "../../base/index.ts";
 import type { LocalPack, ObjectFormat } from "../../refs/index.ts";
+import type { VersionDirs } from "../directories/version-view.ts";
 import { countPackedObjects } from "../objects/count-packed.ts";
 import { areAllIndexed, commonIds, IndexIds } from "../objects/index-ids.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
-import type { RepositorySnapshot } from "../repository-view.ts";
 import { writeCommitGraph } from "./commit-graph.ts";
 import { type HistoryToPack, packLayers, tipsOf } from "./layers.ts";
 import { countHistory, omitting, type PackingJob, type Priority, packObjects, startJob } from "./pack-commands.ts";
@@ -27,7 +27,7 @@ interface Remainder {
 }
 
 /** The directories of packs to replace. */
-export interface PacksToReplace extends RepositorySnapshot {
+export interface PacksToReplace extends VersionDirs {
   readonly objectFormat: ObjectFormat;
   /** The number of distinct objects in the packs. Needed only if a pack has duplicates; else they are counted. */
   readonly objectCount?: number;

@@ -1,7 +1,19 @@
+import type { ByteString } from "../../base/index.ts";
 import { type RefSnapshot, zeroOid } from "../../refs/index.ts";
-import type { AdvertiseOptions, GitService } from "../git.ts";
 import { cachedListing, cacheListing, maxListingBytes } from "./listing-cache.ts";
 import { encodePkt, encodePktString } from "./pkt-line.ts";
+import { sideBand } from "./side-band.ts";
+
+export interface AdvertiseOptions {
+  /** Further features of `fetch` in protocol version 2, which the caller serves itself. */
+  readonly fetchFeatures?: readonly string[];
+  /** The client continues on the same connection, as over SSH. Default: this is the body of `info/refs`, with its `# service=` line. */
+  readonly staysOpen?: boolean;
+  /** Refs that are not listed, as values of `transfer.hideRefs`. */
+  readonly hideRefs?: readonly ByteString[] | undefined;
+}
+
+export type GitService = "git-upload-pack" | "git-receive-pack";
 
 /** The protocol version of a request. It is 0 if the client names none or an unknown one. */
 export function protocolVersion(gitProtocol: string): 0 | 1 | 2 {
@@ -87,4 +99,13 @@ function capabilitiesV2(view: RefSnapshot, agent: string, fetchFeatures: readonl
     "object-info=size",
   ];
   return `${lines.map((line) => encodePkt(`${line}\n`).toString("latin1")).join("")}0000`;
+}
+
+/**
+ * A response that rejects a request of `git-upload-pack` or `git-receive-pack` before any work, with a reason that git shows to its user.
+ */
+export function refusal(service: GitService, reason: string): Uint8Array {
+  const text = Buffer.from(reason.slice(0, 1000));
+  if (service === "git-upload-pack") return encodePkt(Buffer.concat([Buffer.from("ERR "), text]));
+  return Buffer.concat([...sideBand(3, text), Buffer.from("0000")]);
 }

@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { CodedError } from "../../base/index.ts";
 import { isZeroOid, type LocalPack, type ObjectFormat, type RefUpdate } from "../../refs/index.ts";
+import type { VersionView } from "../directories/version-view.ts";
 import { PackIndex } from "../objects/pack-index.ts";
 import type { Packer } from "../packing/packer.ts";
-import type { RepositoryView } from "../repository-view.ts";
 import { Connectivity } from "./connectivity.ts";
 import { examineObjects } from "./examine-objects.ts";
 import { PackIndexer } from "./index-pack.ts";
@@ -35,7 +35,7 @@ export interface CheckedTogether {
 
 /** See `Git.checkTogether`. */
 export async function checkTogether(
-  view: RepositoryView,
+  view: VersionView,
   { quarantineDir, pushes, complete }: CheckRequest,
   deps: QuarantineDeps & { readonly packer: Packer },
   signal: AbortSignal,

@@ -1,9 +1,9 @@
 import { type ByteString, forEachInSlices } from "../../base/index.ts";
 import { isZeroOid, type RefUpdate } from "../../refs/index.ts";
+import type { VersionView } from "../directories/version-view.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { type GitChild, gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { joinPackets } from "../protocol/join-packets.ts";
-import type { RepositoryView } from "../repository-view.ts";
 
 /** A walk stops at this many known tips. More tips cost more than they save. */
 const maxKnownTips = 1000;
@@ -38,7 +38,7 @@ export class Connectivity implements AsyncDisposable {
 
   /** Starts one child if no object is missing. Otherwise it bisects the refs to find those that lack objects. */
   async disconnected(
-    view: RepositoryView,
+    view: VersionView,
     commands: readonly Pick<RefUpdate, "ref" | "newOid">[],
     signal: AbortSignal,
   ): Promise<readonly ByteString[]> {
@@ -89,7 +89,7 @@ function* walkInput(tips: Iterable<string>, known: Iterable<string>): Generator<
 }
 
 /** Starts with HEAD and the refs that change, because most pushes build on them. A walk that knows fewer tips only takes longer. */
-async function knownTips(view: RepositoryView, commands: readonly Pick<RefUpdate, "ref">[]): Promise<ReadonlySet<string>> {
+async function knownTips(view: VersionView, commands: readonly Pick<RefUpdate, "ref">[]): Promise<ReadonlySet<string>> {
   const known = new Set<string>();
   const add = (oid: string | undefined) => {
     if (oid !== undefined && known.size < maxKnownTips) known.add(oid);

@@ -1,6 +1,6 @@
 import { forEachInSlices } from "../../base/index.ts";
 import type { RefUpdate, Rejection } from "../../refs/index.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import type { VersionView } from "../directories/version-view.ts";
 import type { Connectivity } from "./connectivity.ts";
 import { inspectTips, type PushedObjects, type TipsDeps } from "./tips.ts";
 
@@ -18,7 +18,7 @@ export interface Examined<T> {
 
 /** Examines the objects of updates that delete nothing. Without `connectivity`, whatever exists is known to be connected. */
 export async function examineObjects<T extends RefUpdate>(
-  view: RepositoryView,
+  view: VersionView,
   pushed: PushedObjects & { readonly connectivity: Connectivity | undefined },
   updates: readonly T[],
   deps: TipsDeps,

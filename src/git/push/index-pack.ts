@@ -2,13 +2,13 @@ import { readdir, readFile, rename, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { CodedError, makeDir } from "../../base/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
+import type { VersionDirs } from "../directories/version-view.ts";
 import { packedFiles } from "../packing/packed-files.ts";
 import { feed } from "../processes/feed.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
 import type { ChildExit } from "../processes/spawner.ts";
-import type { RepositorySnapshot } from "../repository-view.ts";
 import type { FsckFlags } from "./fsck-flags.ts";
 import { hasFsckFinding } from "./unpack-problem.ts";
 
@@ -31,7 +31,7 @@ export class PackIndexer {
   readonly #gate: ProcessGate;
   readonly #fsckFlags: FsckFlags;
 
-  constructor(quarantineDir: string, snapshot: RepositorySnapshot, gate: ProcessGate, fsckFlags: FsckFlags) {
+  constructor(quarantineDir: string, snapshot: VersionDirs, gate: ProcessGate, fsckFlags: FsckFlags) {
     this.directories = { gitDir: snapshot.gitDir, objectDir: quarantineDir, alternates: [snapshot.objectDir] };
     this.#packDir = join(quarantineDir, "pack");
     this.#gate = gate;

@@ -1,11 +1,11 @@
 import { type LocalPack, oidLength } from "../../refs/index.ts";
-import type { GitObject, ObjectInfo } from "../git.ts";
+import type { VersionView } from "../directories/version-view.ts";
+import type { GitObject, ObjectInfo } from "../objects/catfile.ts";
 import { Catfile } from "../objects/catfile.ts";
 import { readSmallPack } from "../objects/small-pack.ts";
 import { maxDirectories, maxTreeDepth, type ReadTrees, type TreeDepths } from "../objects/tree-depths.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
-import type { RepositoryView } from "../repository-view.ts";
 import type { Strictness } from "./fsck-flags.ts";
 import type { TipsDeps } from "./tips.ts";
 import { BadPack } from "./unpack-problem.ts";
@@ -31,12 +31,7 @@ interface NewObjects {
 }
 
 /** Checks the sizes of new objects and the depth of their trees. A small pack needs no child. Errors: `BadPack`, `git_failed`, the signal's reason. */
-export async function checkObjectLimits(
-  view: RepositoryView,
-  pushed: NewObjects,
-  deps: ObjectLimitsDeps,
-  signal: AbortSignal,
-): Promise<void> {
+export async function checkObjectLimits(view: VersionView, pushed: NewObjects, deps: ObjectLimitsDeps, signal: AbortSignal): Promise<void> {
   const { directories, pack } = pushed;
   const isStrict = pushed.checks === "strict";
   // No object that this decodes can exceed the limit of its type.
@@ -67,7 +62,7 @@ export async function checkObjectLimits(
 }
 
 /** Returns the binary ids of the commits and tags. Objects that the repository has already pass: git completes a thin pack with such ones. */
-async function checkSizes(view: RepositoryView, pushed: NewObjects, deps: ObjectLimitsDeps, signal: AbortSignal): Promise<Buffer> {
+async function checkSizes(view: VersionView, pushed: NewObjects, deps: ObjectLimitsDeps, signal: AbortSignal): Promise<Buffer> {
   const { gate, pool, maxNewObjectBytes = Number.POSITIVE_INFINITY } = deps;
   const commitsAndTags: Buffer[] = [];
   for await (const objects of listObjects(gate, pushed, signal)) {
@@ -119,7 +114,7 @@ async function checkDepths(roots: readonly string[], hashBytes: number, read: Re
 
 /** Checks trees that refs are to point at directly. `directories` are those of the quarantine. Errors: as `checkObjectLimits`. */
 export async function checkTreeTips(
-  view: RepositoryView,
+  view: VersionView,
   directories: GitDirectories,
   oids: readonly string[],
   deps: ObjectLimitsDeps,

@@ -1,9 +1,9 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
 import { type LocalPack, missingObjects, type RefUpdate, type Rejection } from "../../refs/index.ts";
+import type { VersionDirs, VersionView } from "../directories/version-view.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { type GitInvocation, gitFailed } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
-import type { RepositorySnapshot, RepositoryView } from "../repository-view.ts";
 import { Connectivity } from "./connectivity.ts";
 import { examineObjects } from "./examine-objects.ts";
 import type { FsckFlags, Strictness } from "./fsck-flags.ts";
@@ -58,12 +58,12 @@ interface Findings {
 /** Holds the new objects of one write until its refs move. Only its checks and hooks can read them. */
 export class Quarantine {
   readonly directories: GitDirectories;
-  readonly #view: RepositoryView;
+  readonly #view: VersionView;
   readonly #checks: Strictness;
   readonly #indexer: PackIndexer;
   readonly #deps: QuarantineDeps;
 
-  private constructor(view: RepositoryView, snapshot: RepositorySnapshot, options: QuarantineOptions, deps: QuarantineDeps) {
+  private constructor(view: VersionView, snapshot: VersionDirs, options: QuarantineOptions, deps: QuarantineDeps) {
     this.#view = view;
     this.#checks = options.checks ?? "strict";
     this.#indexer = new PackIndexer(options.dir, snapshot, deps.gate, deps.fsckFlags[this.#checks]);
@@ -71,7 +71,7 @@ export class Quarantine {
     this.directories = this.#indexer.directories;
   }
 
-  static async open(view: RepositoryView, options: QuarantineOptions, deps: QuarantineDeps, signal: AbortSignal): Promise<Quarantine> {
+  static async open(view: VersionView, options: QuarantineOptions, deps: QuarantineDeps, signal: AbortSignal): Promise<Quarantine> {
     const quarantine = new Quarantine(view, await view.snapshot(signal, { withRefs: options.withRefs === true }), options, deps);
     await quarantine.#indexer.prepare();
     return quarantine;

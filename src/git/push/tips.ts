@@ -1,11 +1,11 @@
 import type { LocalPack } from "../../refs/index.ts";
-import type { GitObject } from "../git.ts";
+import type { VersionView } from "../directories/version-view.ts";
+import type { GitObject } from "../objects/catfile.ts";
 import { Catfile } from "../objects/catfile.ts";
 import type { CatfilePool } from "../objects/catfile-pool.ts";
 import { PackIndex } from "../objects/pack-index.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
-import type { RepositoryView } from "../repository-view.ts";
 
 /** Each lookup in a pushed pack reads the disk several times. With more tips than this, a child is cheaper. */
 const maxTipsInProcess = 256;
@@ -31,7 +31,7 @@ export interface PushedObjects {
 
 /** Looks up the objects that refs are to point at. Missing objects are not in the result. Only new tags or many tips need a child. */
 export async function inspectTips(
-  view: RepositoryView,
+  view: VersionView,
   pushed: PushedObjects,
   oids: ReadonlySet<string>,
   { gate, pool }: TipsDeps,

@@ -1,8 +1,8 @@
 import { type ByteString, trimBytes } from "../../base/index.ts";
 import type { RefEntry, SymbolicRefs } from "../../refs/index.ts";
+import type { VersionDirs } from "../directories/version-view.ts";
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
-import type { RepositorySnapshot } from "../repository-view.ts";
 
 /** The refs of a repository as git lists them. */
 export interface ListedRefs {
@@ -18,7 +18,7 @@ export interface ListedRefs {
 const format = "--format=%(refname)%00%(objectname)%00%(*objectname)%00%(symref)";
 
 /** Asks git for HEAD and all refs. Needs git 2.45. Errors: `git_failed`. */
-export async function listRefs(gate: ProcessGate, directories: RepositorySnapshot, signal: AbortSignal): Promise<ListedRefs> {
+export async function listRefs(gate: ProcessGate, directories: VersionDirs, signal: AbortSignal): Promise<ListedRefs> {
   const [listed, symbolic] = await Promise.all([
     outputOf(gate, directories, "for-each-ref", ["--include-root-refs", format], signal),
     outputOf(gate, directories, "symbolic-ref", ["--quiet", "HEAD"], signal),
@@ -40,7 +40,7 @@ export async function listRefs(gate: ProcessGate, directories: RepositorySnapsho
 /** Points HEAD or another symbolic ref to a ref. Errors: `git_failed`. */
 export async function writeSymbolicRef(
   gate: ProcessGate,
-  directories: RepositorySnapshot,
+  directories: VersionDirs,
   { ref, target }: { readonly ref: string; readonly target: string },
   signal: AbortSignal,
 ): Promise<void> {
@@ -50,7 +50,7 @@ export async function writeSymbolicRef(
 /** Undefined if git has no result, which it reports with exit code 1. */
 async function outputOf(
   gate: ProcessGate,
-  directories: RepositorySnapshot,
+  directories: VersionDirs,
   command: "for-each-ref" | "symbolic-ref",
   flags: readonly string[],
   signal: AbortSignal,

@@ -1,6 +1,6 @@
 import { isZeroOid, type RefUpdate } from "../../refs/index.ts";
+import type { VersionDirs } from "../directories/version-view.ts";
 import { type GitChild, gitFailed, type ProcessGate } from "../processes/process-gate.ts";
-import type { RepositorySnapshot } from "../repository-view.ts";
 
 /**
  * A `git update-ref --stdin` process, which can run several transactions, one after the other. It locks refs only in `prepare`. Disposing
@@ -18,7 +18,7 @@ export class RefTransaction implements AsyncDisposable {
   }
 
   /** Resolves when the process is ready. `mark` is a value in its environment. Errors: those of the gate, `git_failed`. */
-  static async start(gate: ProcessGate, directories: RepositorySnapshot, mark: string, signal: AbortSignal): Promise<RefTransaction> {
+  static async start(gate: ProcessGate, directories: VersionDirs, mark: string, signal: AbortSignal): Promise<RefTransaction> {
     const transaction = new RefTransaction(
       await gate.start({ command: "update-ref", flags: ["--stdin", "-z"], directories, mark }, signal),
     );

@@ -2,11 +2,11 @@ import { readdir, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type ByteString, type Clock, CodedError, linkSignals, shellQuote } from "../../base/index.ts";
 import type { RefUpdate } from "../../refs/index.ts";
+import { type ScratchBase, type ScratchDeps, ScratchRepository } from "../directories/scratch-repository.ts";
 import type { GitCommand } from "../processes/command-table.ts";
 import { outOfMemory } from "../processes/gated-child.ts";
 import { type GitInvocation, gitFailed } from "../processes/process-gate.ts";
 import type { ChildExit } from "../processes/spawner.ts";
-import { type ScratchBase, type ScratchDeps, ScratchRepository } from "../scratch-repository.ts";
 import { type Remote, remoteAddress } from "./remote-address.ts";
 
 /** Enough of a line to classify it. */

@@ -1,5 +1,5 @@
 import { CodedError } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import type { Logger } from "../../observability/index.ts";
 
 interface CacheRepairDeps {
@@ -14,10 +14,10 @@ const maxComparedBytes = 256 * 1024 ** 2;
  * often it checks a file.
  */
 export class CacheRepair {
-  readonly #pin: RepositoryPin;
+  readonly #pin: VersionPin;
   readonly #deps: CacheRepairDeps;
 
-  constructor(pin: RepositoryPin, deps: CacheRepairDeps) {
+  constructor(pin: VersionPin, deps: CacheRepairDeps) {
     this.#pin = pin;
     this.#deps = deps;
   }

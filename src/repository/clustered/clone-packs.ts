@@ -1,5 +1,5 @@
 import { open, readFile } from "node:fs/promises";
-import { linkPacks, packBaseIn, type RepositoryCache, type RepositoryPin } from "../../cache/index.ts";
+import { linkPacks, packBaseIn, type RepositoryCache, type VersionPin } from "../../cache/index.ts";
 import { emptyPack, type Git } from "../../git/index.ts";
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
 import type { Artifact, Pack } from "../../storage/index.ts";
@@ -16,7 +16,7 @@ export const noClonePacks: ClonePacks = { remote: [], own: new Uint8Array() };
 
 /** Decides which of `packs` the client downloads. The node sends the smallest ones as one pack, up to `maxOwnBytes`. Errors: `git_failed`. */
 export async function planClonePacks(
-  pin: RepositoryPin,
+  pin: VersionPin,
   packs: readonly Pack[],
   maxOwnBytes: number,
   deps: { readonly cache: RepositoryCache; readonly git: Git },
@@ -42,7 +42,7 @@ export async function planClonePacks(
 }
 
 async function mergedPack(
-  pin: RepositoryPin,
+  pin: VersionPin,
   packs: readonly Pack[],
   { cache, git }: { readonly cache: RepositoryCache; readonly git: Git },
   signal: AbortSignal,

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { LRUCache } from "lru-cache";
 import { type Clock, SingleFlight } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import { type CloneRequest, type Git, openRequest, packfileUrisResponse, type RemotePack } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { distinctTips } from "../../refs/index.ts";
@@ -79,7 +79,7 @@ export class ClonesFromStore {
 
   /** Serves one protocol version 2 request to `git-upload-pack`. `fromNode` serves those that need the node. */
   async *serve(
-    pin: RepositoryPin,
+    pin: VersionPin,
     body: AsyncIterable<Uint8Array>,
     { isStoreAvailable, fromNode }: ServeOptions,
     signal: AbortSignal,

@@ -1,4 +1,4 @@
-import type { RepositoryPin } from "../../cache/index.ts";
+import type { VersionPin } from "../../cache/index.ts";
 import { initialHead, type RefResult } from "../../refs/index.ts";
 import type { PoolIncarnation } from "../../storage/index.ts";
 import { initialRefs } from "../initial-refs.ts";
@@ -19,7 +19,7 @@ export class ClusteredDraft extends ClusteredWrite {
   #repoId: string | undefined;
 
   /** `lease` is that of `RepositoryStorage.draft`. */
-  constructor(lease: RepositoryPin, options: DraftOptions, deps: ClusteredDraftDeps) {
+  constructor(lease: VersionPin, options: DraftOptions, deps: ClusteredDraftDeps) {
     super(lease, { ...deps, batcher: undefined });
     this.#path = lease.generation.path;
     this.#options = options;

@@ -1,7 +1,7 @@
 import { link } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { abortable, CodedError, runInSlices } from "../../base/index.ts";
-import { linkPacks, packBaseIn, type RepositoryCache, type RepositoryPin } from "../../cache/index.ts";
+import { linkPacks, packBaseIn, type RepositoryCache, type VersionPin } from "../../cache/index.ts";
 import { type Git, minObjectsForGraph, totalObjects } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { distinctTips, hasRefs, type LocalPack, type RefUpdate, zeroOid } from "../../refs/index.ts";
@@ -76,7 +76,7 @@ interface WrittenPacks extends Omit<PackReplacement, "base" | "replaced" | "onUp
 }
 
 /** Writes new packs for the replaced ones into `dir`. Undefined if they cannot be replaced any more. */
-type WritePacks = (pin: RepositoryPin, replaced: readonly Pack[], dir: string) => Promise<WrittenPacks | undefined>;
+type WritePacks = (pin: VersionPin, replaced: readonly Pack[], dir: string) => Promise<WrittenPacks | undefined>;
 
 /** Housekeeping for repositories in an object store. It reads and writes packs through this node's cache. */
 export class ClusteredHousekeeping implements RepositoryHousekeeping {
@@ -216,7 +216,7 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
 
   /** Undefined if a prune of "old" objects would drop none: new packs would only reset the age of the others. */
   async #packAll(
-    pin: RepositoryPin,
+    pin: VersionPin,
     prune: RepackOptions["prune"] | "old",
     dir: string,
     signal: AbortSignal,
@@ -297,7 +297,7 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
   }
 
   /** Runs `work` once more if it failed because cached files were damaged. */
-  async #withRepair<T>(pin: RepositoryPin, signal: AbortSignal, work: (attempt: string) => Promise<T>): Promise<T> {
+  async #withRepair<T>(pin: VersionPin, signal: AbortSignal, work: (attempt: string) => Promise<T>): Promise<T> {
     try {
       return await work("first");
     } catch (error) {
@@ -311,7 +311,7 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
    * every added object is checked too.
    */
   async #needsMore(
-    base: RepositoryPin,
+    base: VersionPin,
     packs: readonly LocalPack[],
     newest: Generation,
     hasGrace: boolean,

@@ -1,5 +1,5 @@
 import type { ByteString, Clock } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import type {
   AdvertiseOptions,
   CommitGraph,
@@ -12,8 +12,8 @@ import type {
   ProgramOutput,
   ReadCommand,
   ReadObjectOptions,
-  RepositoryView,
   UploadPackOptions,
+  VersionView,
 } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { ObjectFormat, ProtectedBranches, RefView, SymbolicRefs } from "../../refs/index.ts";
@@ -44,11 +44,11 @@ const maybeId = /^[0-9a-f]{4}/i;
 
 export class ClusteredVersion implements RepositoryVersion {
   readonly staleMs: number | undefined;
-  readonly #pin: RepositoryPin;
+  readonly #pin: VersionPin;
   readonly #deps: ClusteredVersionDeps;
   readonly #damage: CacheRepair;
 
-  constructor(pin: RepositoryPin, deps: ClusteredVersionDeps, staleMs?: number) {
+  constructor(pin: VersionPin, deps: ClusteredVersionDeps, staleMs?: number) {
     this.staleMs = staleMs;
     this.#pin = pin;
     this.#deps = deps;
@@ -134,11 +134,7 @@ export class ClusteredVersion implements RepositoryVersion {
     return this.read((view) => this.#deps.git.fsck(view, signal), signal);
   }
 
-  async #find<T>(
-    revision: ByteString,
-    work: (view: RepositoryView) => Promise<T | undefined>,
-    signal: AbortSignal,
-  ): Promise<T | undefined> {
+  async #find<T>(revision: ByteString, work: (view: VersionView) => Promise<T | undefined>, signal: AbortSignal): Promise<T | undefined> {
     const lookUp = () => this.read(work, signal);
     const found = await lookUp();
     if (found || !maybeId.test(revision)) return found;
@@ -146,7 +142,7 @@ export class ClusteredVersion implements RepositoryVersion {
     return (await this.#damage.afterNotFound(signal)) ? await lookUp() : undefined;
   }
 
-  async read<T>(work: (view: RepositoryView) => Promise<T>, signal: AbortSignal): Promise<T> {
+  async read<T>(work: (view: VersionView) => Promise<T>, signal: AbortSignal): Promise<T> {
     try {
       return await work(this.#pin);
     } catch (error) {

@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
 import { type ByteString, type Caller, CodedError, unknownCaller } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import type { WholePack } from "../../git/index.ts";
 import type { PushHooks } from "../../hooks/index.ts";
 import type { LocalPack, PushRestrictions, RefResult } from "../../refs/index.ts";
@@ -41,7 +41,7 @@ const maxCheckedBytes = 512 * 1024;
 /** A write to a pinned generation. It uploads its packs, then commits with one create-only PUT. */
 export class ClusteredWrite extends PipelineWrite implements RepositoryWrite {
   readonly base: RepositoryVersion;
-  readonly #pin: RepositoryPin;
+  readonly #pin: VersionPin;
   readonly #deps: ClusteredWriteDeps;
   readonly #damage: CacheRepair;
   /** Resolves when the cache has the packs of the last commit. */
@@ -51,7 +51,7 @@ export class ClusteredWrite extends PipelineWrite implements RepositoryWrite {
   #verifyBase: ClusteredWriteDeps["verifyBase"];
   #quarantine: ReturnType<RepositoryCache["quarantine"]> | undefined;
 
-  constructor(pin: RepositoryPin, deps: ClusteredWriteDeps) {
+  constructor(pin: VersionPin, deps: ClusteredWriteDeps) {
     const { storageName, caller = unknownCaller } = deps;
     const { path: relativePath, n: base, poolId, repoId } = pin.generation;
     super(pin, { repository: { storageName, relativePath }, caller, base, incarnation: { poolId, repoId } }, deps);

@@ -1,7 +1,7 @@
 import { link, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { type ByteString, CodedError, errnoOf, makeDir } from "../../base/index.ts";
-import type { RepositoryPin } from "../../cache/index.ts";
+import type { VersionPin } from "../../cache/index.ts";
 import type { Git } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { initialHead, type LocalPack } from "../../refs/index.ts";
@@ -26,7 +26,7 @@ interface FirstPushDeps {
  * Otherwise that repack would follow and upload everything again. `chosenHead` is undefined if the push sets HEAD.
  */
 export async function packsToStore(
-  pin: RepositoryPin,
+  pin: VersionPin,
   { pack, commands }: WriteRequest,
   chosenHead: ByteString | undefined,
   { git, logger, scratch }: FirstPushDeps,

@@ -1,5 +1,5 @@
 import { CodedError, runInSlices } from "../../base/index.ts";
-import { commitGraphIn, type RepositoryCache, type RepositoryPin } from "../../cache/index.ts";
+import { commitGraphIn, type RepositoryCache, type VersionPin } from "../../cache/index.ts";
 import { areCommitsIndexed, type Git, maxTopicObjects, minObjectsForGraph, type PackedHistory, totalObjects } from "../../git/index.ts";
 import { applyUpdates, emptyRefTable, type LocalPack, type RefSnapshot } from "../../refs/index.ts";
 import { coveredObjects, type Generation, type Pack, packsInRoles, type RepositoryStorage } from "../../storage/index.ts";
@@ -45,7 +45,7 @@ interface ForkPacks {
  * serves any object that it finds to whoever knows the id. Errors: `git_failed`, `limit_exceeded`.
  */
 export async function forkObjects(
-  pin: RepositoryPin,
+  pin: VersionPin,
   forked: ForkedHistory,
   deps: ForkObjectsDeps,
   signal: AbortSignal,

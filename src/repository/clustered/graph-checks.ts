@@ -1,4 +1,4 @@
-import { commitGraphIn, type RepositoryPin } from "../../cache/index.ts";
+import { commitGraphIn, type VersionPin } from "../../cache/index.ts";
 import { areCommitsIndexed } from "../../git/index.ts";
 import { coveredObjects, type Generation, parseArtifactName } from "../../storage/index.ts";
 import { localPack } from "./packed-history.ts";
@@ -21,7 +21,7 @@ export class GraphChecks {
   }
 
   /** Checks an unverified graph. True if there is one, and the repository has all its commits. */
-  async verifyInherited(pin: RepositoryPin, signal: AbortSignal): Promise<boolean> {
+  async verifyInherited(pin: VersionPin, signal: AbortSignal): Promise<boolean> {
     const { generation } = pin;
     if (!this.isUnverified(generation)) return false;
     const { objectDir } = await pin.snapshot(signal);

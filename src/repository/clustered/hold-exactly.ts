@@ -1,5 +1,5 @@
 import { linkPacks, type RepositoryCache } from "../../cache/index.ts";
-import type { Git, RepositoryView } from "../../git/index.ts";
+import type { Git, VersionView } from "../../git/index.ts";
 import type { Generation } from "../../storage/index.ts";
 
 /**
@@ -8,7 +8,7 @@ import type { Generation } from "../../storage/index.ts";
  */
 export async function holdExactly(
   source: Generation,
-  view: RepositoryView,
+  view: VersionView,
   tips: ReadonlySet<string>,
   { cache, git }: { readonly cache: RepositoryCache; readonly git: Git },
   signal: AbortSignal,

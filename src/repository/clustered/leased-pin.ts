@@ -1,10 +1,10 @@
 import { CodedError } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import type { LeasedGeneration } from "../../storage/index.ts";
 
 /** The newest generation, pinned. */
 export interface NewestPin {
-  readonly pin: RepositoryPin;
+  readonly pin: VersionPin;
   /** Set if only a read lease says that the generation is the newest. */
   readonly verify?: LeasedGeneration["verify"];
 }

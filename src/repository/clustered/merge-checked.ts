@@ -1,7 +1,7 @@
 import { link } from "node:fs/promises";
 import { join } from "node:path";
 import { makeDir } from "../../base/index.ts";
-import type { CheckedTogether, Git, RepositoryView } from "../../git/index.ts";
+import type { CheckedTogether, Git, VersionView } from "../../git/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
 import type { BatchMember } from "./batch-member.ts";
 
@@ -10,7 +10,7 @@ import type { BatchMember } from "./batch-member.ts";
  * when its client disconnects. Errors: `git_failed`, those of the file system.
  */
 export async function mergeChecked(
-  view: RepositoryView,
+  view: VersionView,
   quarantineDir: string,
   members: readonly BatchMember[],
   packer: Git["packer"],

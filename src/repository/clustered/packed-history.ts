@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { linkPacks, packBaseIn, type RepositoryPin } from "../../cache/index.ts";
+import { linkPacks, packBaseIn, type VersionPin } from "../../cache/index.ts";
 import type { PackedHistory } from "../../git/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
 import type { Generation, Pack } from "../../storage/index.ts";
@@ -8,7 +8,7 @@ import type { Generation, Pack } from "../../storage/index.ts";
  * Links packs of a generation into a directory of their own in `dir`: the pin's directory gets packs of later pushes, and git counts the
  * objects that it finds.
  */
-export async function packedHistory(pin: RepositoryPin, packs: readonly Pack[], dir: string, signal: AbortSignal): Promise<PackedHistory> {
+export async function packedHistory(pin: VersionPin, packs: readonly Pack[], dir: string, signal: AbortSignal): Promise<PackedHistory> {
   const { generation, refs, head, objectFormat } = pin;
   const snapshot = await pin.snapshot(signal);
   const objectDir = join(dir, "source");

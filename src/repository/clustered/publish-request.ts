@@ -1,5 +1,5 @@
 import type { ByteString } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import type { Git } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { LocalPack, PushRestrictions, RefUpdate } from "../../refs/index.ts";
@@ -26,7 +26,7 @@ interface CheckedWrites {
 }
 
 /** The request to the storage for one write or a batch, checked against `pin`. */
-export function publishRequest(pin: RepositoryPin, writes: CheckedWrites, deps: PublishRequestDeps): PublishRequest {
+export function publishRequest(pin: VersionPin, writes: CheckedWrites, deps: PublishRequestDeps): PublishRequest {
   const { requests, actors, updates, packs, quarantineDir } = writes;
   const outboxes = requests.flatMap(({ outbox }) => outbox ?? []);
   const prerequisite = Promise.all(outboxes.map(({ written }) => written));

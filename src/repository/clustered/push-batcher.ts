@@ -1,5 +1,5 @@
 import { abortable, BatchQueue, type Clock, CodedError, sharedAbortController, startDeadline } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import type { CheckedTogether, Git, WholePack } from "../../git/index.ts";
 import type { LocalPack, RefResult } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
@@ -118,7 +118,7 @@ export class PushBatcher implements AsyncDisposable {
     return known && known.repoId === newest.repoId && known.n > newest.n ? known : newest;
   }
 
-  async #serveBatch(pin: RepositoryPin, members: readonly BatchMember[], splitsLeft: number): Promise<void> {
+  async #serveBatch(pin: VersionPin, members: readonly BatchMember[], splitsLeft: number): Promise<void> {
     const [first] = members;
     if (!first) return;
     const quarantine = await this.#deps.cache.quarantine();
@@ -137,7 +137,7 @@ export class PushBatcher implements AsyncDisposable {
   }
 
   /** Undefined if git refuses the batch. */
-  async #check(pin: RepositoryPin, dir: string, members: readonly BatchMember[]): Promise<CheckedTogether | undefined> {
+  async #check(pin: VersionPin, dir: string, members: readonly BatchMember[]): Promise<CheckedTogether | undefined> {
     using deadline = startDeadline(this.#deps.clock, this.#options.checkTimeoutMs, this.#closing.signal);
     try {
       const { git, linkedPacks } = this.#deps;

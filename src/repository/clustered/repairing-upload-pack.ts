@@ -1,5 +1,5 @@
 import { type Clock, CodedError, nextSlice, Slices } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import { type Git, isReportedToClient, type UploadPackOptions } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { CacheRepair } from "./cache-repair.ts";
@@ -15,7 +15,7 @@ const heldBackMs = 1000;
  */
 export async function* repairingUploadPack(
   deps: { readonly git: Git; readonly cache: RepositoryCache; readonly clock: Clock; readonly logger: Logger },
-  pin: RepositoryPin,
+  pin: VersionPin,
   body: AsyncIterable<Uint8Array>,
   options: UploadPackOptions,
 ): AsyncGenerator<Uint8Array> {
@@ -58,7 +58,7 @@ export async function* repairingUploadPack(
 }
 
 /** Detects git's "not our ref" response for an object that a ref points at. That means git cannot read its own files. */
-async function missingTarget(pin: RepositoryPin, response: readonly Uint8Array[]): Promise<CodedError | undefined> {
+async function missingTarget(pin: VersionPin, response: readonly Uint8Array[]): Promise<CodedError | undefined> {
   const oid = /^[0-9a-f]{4}ERR [^\n]*not our ref ([0-9a-f]{40,64})/.exec(Buffer.concat(response).toString("latin1"))?.[1];
   if (oid === undefined) return undefined;
   const slices = new Slices();

@@ -1,5 +1,5 @@
 import { type Clock, CodedError, startDeadline } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import type { RepositoryStorage } from "../../storage/index.ts";
 
 export interface StaleReadsOptions {
@@ -15,7 +15,7 @@ export interface StaleReadsDeps {
 
 /** A version to read. `staleMs` is how long ago it was last seen to be the newest; undefined if it is the newest. */
 export interface ReadPin {
-  readonly pin: RepositoryPin;
+  readonly pin: VersionPin;
   readonly staleMs: number | undefined;
 }
 

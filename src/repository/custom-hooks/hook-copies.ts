@@ -1,7 +1,7 @@
 import { rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { type Clock, Mutex, neverAborted, startDeadline } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import type { HookDirectories } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { digestOfBytes, type Generation } from "../../storage/index.ts";
@@ -26,7 +26,7 @@ interface Copy {
   /** Undefined while the directory does not exist. */
   content?: { readonly repoId: string; readonly state: SharedHookState } | undefined;
   /** The generations whose files the directory may link, so that the cache counts them and a purge sees them. */
-  readonly pins: RepositoryPin[];
+  readonly pins: VersionPin[];
   /** Whether it is removed as soon as no hook runs in it. */
   isObsolete: boolean;
 }
@@ -172,6 +172,6 @@ export class HookCopies implements AsyncDisposable {
   }
 }
 
-async function release(pins: readonly RepositoryPin[]): Promise<void> {
+async function release(pins: readonly VersionPin[]): Promise<void> {
   for (const pin of pins) await pin[Symbol.asyncDispose]();
 }

@@ -1,7 +1,7 @@
 import { appendFile, copyFile, link, readdir, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { makeDir } from "../../base/index.ts";
-import type { RepositorySnapshot } from "../../git/index.ts";
+import type { VersionDirs } from "../../git/index.ts";
 
 /** Without this hook a ref update would succeed in the copy, and then be lost silently. */
 const refuseRefUpdates = `#!/bin/sh
@@ -21,7 +21,7 @@ done
  * Makes `gitDir` a self-contained bare repository with the content of a snapshot, from hard links. A clone of it needs nothing of the
  * cache. Git may run in it meanwhile: objects arrive before the refs that need them, and each file is replaced atomically.
  */
-export async function linkRepository(snapshot: RepositorySnapshot, gitDir: string): Promise<void> {
+export async function linkRepository(snapshot: VersionDirs, gitDir: string): Promise<void> {
   if (!(await stat(join(gitDir, "config")).catch(() => undefined))) await initialize(snapshot, gitDir);
   const draft = join(gitDir, "link.tmp");
   await rm(draft, { force: true });
@@ -30,7 +30,7 @@ export async function linkRepository(snapshot: RepositorySnapshot, gitDir: strin
   await linkTree(join(snapshot.gitDir, "refs"), join(gitDir, "refs"), draft);
 }
 
-async function initialize(snapshot: RepositorySnapshot, gitDir: string): Promise<void> {
+async function initialize(snapshot: VersionDirs, gitDir: string): Promise<void> {
   const [hooksDir, draft] = [join(gitDir, "hooks"), join(gitDir, "config.tmp")];
   await makeDir(hooksDir);
   await writeFile(join(hooksDir, "reference-transaction"), refuseRefUpdates, { mode: 0o755 });

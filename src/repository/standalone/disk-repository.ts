@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type ByteString, type Clock, CodedError, toByteString } from "../../base/index.ts";
-import { type Git, isAtLeast, type RepositorySnapshot, type RepositoryView } from "../../git/index.ts";
+import { type Git, isAtLeast, type VersionDirs, type VersionView } from "../../git/index.ts";
 import { noSymbolicRefs } from "../../refs/index.ts";
 import type { ConfigReader, RepositoryConfig } from "./config-reader.ts";
 import { FileScan, StampedFile, toPath, undefinedIfNotFound } from "./file-stamp.ts";
@@ -22,7 +22,7 @@ const warmMs = 30_000;
 const reftableGit = [2, 45] as const;
 
 /** A repository's refs at one moment, and the directories for git children. */
-export interface DiskView extends RepositoryView, Pick<StoredRefs, "namedByHead"> {
+export interface DiskView extends VersionView, Pick<StoredRefs, "namedByHead"> {
   readonly config: RepositoryConfig;
 }
 
@@ -74,7 +74,7 @@ export class DiskRepository {
     return store;
   }
 
-  async #snapshot(scan: FileScan): Promise<RepositorySnapshot> {
+  async #snapshot(scan: FileScan): Promise<VersionDirs> {
     const gitDir = toByteString(this.gitDir);
     const [objects, refs, alternates, shallow, grafts] = await Promise.all(
       ["objects", "refs", "objects/info/alternates", "shallow", "info/grafts"].map((name) => scan.stamp(`${gitDir}/${name}`)),

@@ -1,5 +1,5 @@
 import { type ByteString, CodedError, toByteString } from "../../base/index.ts";
-import type { Git, RepositoryView } from "../../git/index.ts";
+import type { Git, VersionView } from "../../git/index.ts";
 import type { ObjectFormat, RefEntry, RefView, SymbolicRefs } from "../../refs/index.ts";
 import { type FileScan, StampedFile } from "./file-stamp.ts";
 import { LayeredRefs } from "./layered-refs.ts";
@@ -37,7 +37,7 @@ export class RefFiles implements RefStore {
   }
 
   /** Errors: `failed_precondition` if HEAD is broken, `corrupt`. */
-  async read(objects: RepositoryView, scan: FileScan, signal: AbortSignal): Promise<StoredRefs> {
+  async read(objects: VersionView, scan: FileScan, signal: AbortSignal): Promise<StoredRefs> {
     const head = await this.#readHead(scan);
     // Read loose refs first: git packs a ref before it deletes the loose file.
     const loose = await this.#loose.read(scan, signal);
@@ -58,11 +58,7 @@ export class RefFiles implements RefStore {
     return head;
   }
 
-  async #compose(
-    state: Pick<Composed, "loose" | "packed" | "detachedHead">,
-    objects: RepositoryView,
-    signal: AbortSignal,
-  ): Promise<Composed> {
+  async #compose(state: Pick<Composed, "loose" | "packed" | "detachedHead">, objects: VersionView, signal: AbortSignal): Promise<Composed> {
     const before = this.#composed;
     if (before?.loose === state.loose && before.packed === state.packed && before.detachedHead === state.detachedHead) return before;
     const { loose, packed, detachedHead } = state;
@@ -83,7 +79,7 @@ export class RefFiles implements RefStore {
   }
 
   /** Adds the peeled objects of tags. Branches always name commits. */
-  async #peel(entries: Map<ByteString, RefEntry | undefined>, objects: RepositoryView, signal: AbortSignal): Promise<void> {
+  async #peel(entries: Map<ByteString, RefEntry | undefined>, objects: VersionView, signal: AbortSignal): Promise<void> {
     const known = this.#peeled;
     const wanted = [...entries.values()].filter((entry) => entry !== undefined && !entry.name.startsWith("refs/heads/")) as RefEntry[];
     const unknown = new Set(wanted.map(({ oid }) => oid).filter((oid) => !known.has(oid)));

@@ -1,5 +1,5 @@
 import { CodedError, type Random, randomHex, startDeadline } from "../../base/index.ts";
-import type { Git, RefTransaction, RepositorySnapshot } from "../../git/index.ts";
+import type { Git, RefTransaction, VersionDirs } from "../../git/index.ts";
 import type { LocalPack, RefUpdate } from "../../refs/index.ts";
 import type { RepositoryConfig } from "./config-reader.ts";
 import { earlyWriteFailure, writeFailure } from "./disk-error.ts";
@@ -14,7 +14,7 @@ export interface RefMoveDeps extends StaleLocksDeps {
 
 /** A repository whose refs are about to change. */
 export interface RefMoveTarget {
-  readonly snapshot: RepositorySnapshot;
+  readonly snapshot: VersionDirs;
   readonly refStorage: RepositoryConfig["refStorage"];
   readonly relativePath: string;
   readonly journalDir: string;

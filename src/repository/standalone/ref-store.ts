@@ -1,5 +1,5 @@
 import type { ByteString } from "../../base/index.ts";
-import type { RepositoryView } from "../../git/index.ts";
+import type { VersionView } from "../../git/index.ts";
 import type { RefSnapshot, RefView } from "../../refs/index.ts";
 import type { FileScan } from "./file-stamp.ts";
 
@@ -13,7 +13,7 @@ export interface StoredRefs extends Omit<RefSnapshot, "objectFormat"> {
 
 /** Reads refs in one of git's formats. `objects` gives access to the objects, for peeling tags. */
 export interface RefStore {
-  read(objects: RepositoryView, scan: FileScan, signal: AbortSignal): Promise<StoredRefs>;
+  read(objects: VersionView, scan: FileScan, signal: AbortSignal): Promise<StoredRefs>;
 }
 
 /** Refs of a view that is only used to read objects. */

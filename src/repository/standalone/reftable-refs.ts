@@ -1,5 +1,5 @@
 import { toByteString } from "../../base/index.ts";
-import type { Git, RepositoryView } from "../../git/index.ts";
+import type { Git, VersionView } from "../../git/index.ts";
 import { applyUpdates, emptyRefTable, type ObjectFormat, type PackedRefTable, parseRefTable } from "../../refs/index.ts";
 import type { FileScan, FileStamp } from "./file-stamp.ts";
 import { LayeredRefs } from "./layered-refs.ts";
@@ -18,7 +18,7 @@ export class ReftableRefs implements RefStore {
     this.#git = git;
   }
 
-  async read(objects: RepositoryView, scan: FileScan, signal: AbortSignal): Promise<StoredRefs> {
+  async read(objects: VersionView, scan: FileScan, signal: AbortSignal): Promise<StoredRefs> {
     // Git replaces this file whenever a ref or HEAD changes.
     const stamp = await scan.stamp(`${toByteString(this.#gitDir)}/reftable/tables.list`);
     const known = this.#known;

@@ -14,8 +14,8 @@ import {
   type ProgramOutput,
   type ReadCommand,
   type ReadObjectOptions,
-  type RepositoryView,
   type UploadPackOptions,
+  type VersionView,
 } from "../../git/index.ts";
 import { type ObjectFormat, type ProtectedBranches, type RefView, type SymbolicRefs, visibleRefs } from "../../refs/index.ts";
 import type { RepositoryInfo, RepositoryVersion } from "../repositories.ts";
@@ -95,7 +95,7 @@ export class StandaloneVersion implements RepositoryVersion {
     return this.#git.output(this.#view, command, signal);
   }
 
-  async read<T>(work: (view: RepositoryView) => Promise<T>): Promise<T> {
+  async read<T>(work: (view: VersionView) => Promise<T>): Promise<T> {
     return await work(this.#view);
   }
 
@@ -137,7 +137,7 @@ export class StandaloneVersion implements RepositoryVersion {
 }
 
 /** The view without hidden refs. */
-function visible(view: DiskView, service: "uploadpack" | "receive"): RepositoryView {
+function visible(view: DiskView, service: "uploadpack" | "receive"): VersionView {
   const values = hideRefsValues(view.config.entries, service);
   return values.length === 0 ? view : { ...view, refs: visibleRefs(view.refs, values) };
 }

@@ -6,9 +6,9 @@ import {
   emptyPack,
   type Git,
   PushBody,
-  type RepositoryView,
   reportOf,
   untilAborted,
+  type VersionView,
   type WriteToClient,
 } from "../../git/index.ts";
 import type { PushHooks, PushTarget, PushThroughHooks } from "../../hooks/index.ts";
@@ -24,12 +24,12 @@ export interface PipelineWriteDeps extends PipelineDeps {
 
 /** The two ways into the pipeline, as `RepositoryWrite` describes them. Each mode extends this with its `commit`. */
 export abstract class PipelineWrite implements WriteTarget {
-  readonly view: RepositoryView;
+  readonly view: VersionView;
   readonly caller: Caller;
   readonly #hooksTarget: PushTarget;
   readonly #deps: PipelineWriteDeps;
 
-  constructor(view: RepositoryView, target: Omit<PushTarget, "symbolicRefs">, deps: PipelineWriteDeps) {
+  constructor(view: VersionView, target: Omit<PushTarget, "symbolicRefs">, deps: PipelineWriteDeps) {
     this.view = view;
     this.caller = target.caller;
     this.#hooksTarget = { ...target, symbolicRefs: view.symbolicRefs };

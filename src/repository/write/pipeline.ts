@@ -7,9 +7,9 @@ import {
   type PushBody,
   type PushOutcome,
   type PushRequest,
-  type RepositoryView,
   unknownOutcome,
   unpackProblem,
+  type VersionView,
   type WholePack,
 } from "../../git/index.ts";
 import type { PushThroughHooks } from "../../hooks/index.ts";
@@ -21,7 +21,7 @@ import { originRules, type WriteRequest } from "./write-request.ts";
 /** What a mode supplies to the pipeline. The optional members are those of a cluster. */
 export interface WriteTarget {
   /** The version that the write builds on. */
-  readonly view: RepositoryView;
+  readonly view: VersionView;
   readonly caller: Caller;
   /** See `RepositoryWrite`. */
   quarantineDir(): Promise<string>;

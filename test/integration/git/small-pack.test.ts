@@ -1,9 +1,9 @@
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { objectIdOf } from "../../../src/git/objects/make-pack.ts";
 import { readSmallPack } from "../../../src/git/objects/small-pack.ts";
 import { packedFiles } from "../../../src/git/packing/packed-files.ts";
-import { objectIdOf } from "../../../src/git/push/make-pack.ts";
 import { TempRepo } from "../../support/git/temp-repo.ts";
 
 test.each([

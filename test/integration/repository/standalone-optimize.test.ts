@@ -4,7 +4,7 @@ import { mkdir, rm, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import { readCommitGraphInfo } from "../../../src/git/graph/graph-info.ts";
+import { readCommitGraphInfo } from "../../../src/git/objects/commit-graph-info.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { TempRepo } from "../../support/git/temp-repo.ts";
 import { named, type StandaloneNode, startStandaloneNode } from "../../support/repository/standalone-node.ts";

@@ -1,7 +1,7 @@
 import { link, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import type { RepositoryView } from "../../../src/git/index.ts";
+import type { VersionView } from "../../../src/git/index.ts";
 import type { RefEntry, RefResult, RefView } from "../../../src/refs/index.ts";
 import type { WriteRequest } from "../../../src/repository/write/write-request.ts";
 import type { TempRepo } from "./temp-repo.ts";
@@ -29,7 +29,7 @@ export class GitFixture implements AsyncDisposable {
   readonly pushes: WriteRequest[] = [];
   #refs = new Map<string, RefEntry>();
   #generation = 0;
-  #view: RepositoryView | undefined;
+  #view: VersionView | undefined;
   #publishing: Promise<unknown> = Promise.resolve();
 
   private constructor(dir: string, options: FixtureOptions) {
@@ -69,7 +69,7 @@ export class GitFixture implements AsyncDisposable {
   }
 
   /** The refs as they are now. */
-  view(): RepositoryView {
+  view(): VersionView {
     if (this.#view) return this.#view;
     const refs = refViewOf(this.#refs.values());
     const generation = ++this.#generation;

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { Git, GraphRequest, ReadCommand, ReadObjectOptions, RepositoryView } from "../../../src/git/index.ts";
+import type { Git, GraphRequest, ReadCommand, ReadObjectOptions, VersionView } from "../../../src/git/index.ts";
 import type { ObjectFormat } from "../../../src/refs/index.ts";
 import { refViewOf } from "./git-fixture.ts";
 import type { TempRepo } from "./temp-repo.ts";
@@ -7,7 +7,7 @@ import type { TempRepo } from "./temp-repo.ts";
 /** Reads the objects of a work tree's repository as a version does, and records the git commands and object reads that this takes. */
 export function plainVersion(git: Git, repo: TempRepo, objectFormat: ObjectFormat = "sha1") {
   const gitDir = join(repo.dir, ".git");
-  const view: RepositoryView = {
+  const view: VersionView = {
     ...{ objectFormat, head: "refs/heads/main", refs: refViewOf([]), symbolicRefs: new Map() },
     snapshot: async () => ({ gitDir, objectDir: join(gitDir, "objects") }),
   };

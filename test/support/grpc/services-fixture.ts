@@ -1,5 +1,5 @@
 import { type Clock, CodedError, defaultPlacement, MemoryBudget, systemClock, systemRandom } from "../../../src/base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../../src/cache/index.ts";
+import type { RepositoryCache, VersionPin } from "../../../src/cache/index.ts";
 import type { Catalog, CatalogEntry } from "../../../src/catalog/index.ts";
 import type { Git, GitObject } from "../../../src/git/index.ts";
 import { type CallContext, rpcNamesOf } from "../../../src/grpc/server/index.ts";
@@ -227,13 +227,13 @@ export class ServicesFixture {
     );
   }
 
-  lease(path: string): RepositoryPin {
+  lease(path: string): VersionPin {
     const repository = this.repositories.get(path);
     if (!repository) throw new CodedError("repository_not_found", "repository not found");
     return this.#leaseOf(repository.generation, repository.refs);
   }
 
-  #leaseOf(generation: Generation, refs: readonly RefEntry[]): RepositoryPin {
+  #leaseOf(generation: Generation, refs: readonly RefEntry[]): VersionPin {
     this.openLeases++;
     return {
       generation,

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { packArtifacts } from "../../../src/cache/hydrate.ts";
-import type { RepositoryPin } from "../../../src/cache/index.ts";
+import type { VersionPin } from "../../../src/cache/index.ts";
 import { CacheFixture, packFiles } from "../../support/cache/cache-fixture.ts";
 
 type Step = { readonly do: "commit" | "replace" | "lease" | "release"; readonly repository: number; readonly sizeBytes: number };
@@ -28,7 +28,7 @@ test("leased snapshots stay whole and the cache stays within its limits under ra
       await using fixture = await CacheFixture.create();
       const { storage } = fixture;
       await using cache = await fixture.open({ maxBytes });
-      const held: { lease: RepositoryPin; objectDir: string }[] = [];
+      const held: { lease: VersionPin; objectDir: string }[] = [];
       const path = (repository: number) => `${repository}.git`;
       for (let repository = 0; repository < 4; repository++)
         storage.commit(path(repository), { packs: [packFiles(`${repository}`, 3000)] });

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import type { RepositoryView } from "../../../src/git/index.ts";
+import type { VersionView } from "../../../src/git/index.ts";
 import { resolveRevision } from "../../../src/refs/index.ts";
 import { refViewOf } from "../../support/git/git-fixture.ts";
 
 const [one, two, three, four] = ["1", "2", "3", "4"].map((digit) => digit.repeat(40)) as [string, string, string, string];
-const view: RepositoryView = {
+const view: VersionView = {
   objectFormat: "sha1",
   head: "refs/heads/main",
   symbolicRefs: new Map(),

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { RepositoryPin } from "../../../src/cache/index.ts";
+import type { VersionPin } from "../../../src/cache/index.ts";
 import type { Git } from "../../../src/git/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import { packsToStore } from "../../../src/repository/clustered/first-push.ts";
@@ -11,7 +11,7 @@ import { tempDir } from "../../support/base/temp-dir.ts";
 
 test("a first push is stored as it arrived if the disk fails at its repack", async () => {
   await using dir = await tempDir();
-  const pin = { generation: { path: "a.git", packs: [] }, objectFormat: "sha1" } as unknown as RepositoryPin;
+  const pin = { generation: { path: "a.git", packs: [] }, objectFormat: "sha1" } as unknown as VersionPin;
   // The file is missing, so it cannot be linked.
   const pack = { packFile: join(dir.path, "missing.pack"), objectCount: 1000, content: { pack: Buffer.alloc(4 * 1024 ** 2) } };
   const commands = [{ ref: "refs/heads/main", oldOid: "0".repeat(40), newOid: "1".repeat(40) }];

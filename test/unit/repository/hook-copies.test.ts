@@ -2,7 +2,7 @@ import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { RepositoryPin } from "../../../src/cache/index.ts";
+import type { VersionPin } from "../../../src/cache/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import { HookCopies } from "../../../src/repository/custom-hooks/hook-copies.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
@@ -13,13 +13,13 @@ async function openCopies(sizeBytes = 1) {
   const dir = await tempDir();
   const [root, clock] = [join(dir.path, "copies"), new StandingClock()];
   let [snapshot, count] = ["", 0];
-  const pinned = new Set<RepositoryPin>();
+  const pinned = new Set<VersionPin>();
   const acquire = async (path: string) => {
     const pin = {
       generation: { repoId: path, inlineRefTable: [], refTables: [{ sizeBytes }], packs: [] },
       snapshot: async () => ({ gitDir: snapshot, objectDir: snapshot }),
       [Symbol.asyncDispose]: async () => void pinned.delete(pin),
-    } as unknown as RepositoryPin;
+    } as unknown as VersionPin;
     pinned.add(pin);
     return pin;
   };

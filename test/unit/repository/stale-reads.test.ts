@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { RepositoryPin } from "../../../src/cache/index.ts";
+import type { VersionPin } from "../../../src/cache/index.ts";
 import { defaultManagedStoreOptions, ManagedStore } from "../../../src/objectstore/managed/managed-store.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
 import { StaleReads } from "../../../src/repository/clustered/stale-reads.ts";
@@ -22,7 +22,7 @@ async function setUp() {
   const store = new ManagedStore(driver, defaultManagedStoreOptions, deps);
   const storage = provenStorage(store, {}, deps);
   const other = provenStorage(new MemoryObjectStore({}, objects), { writer: "node-b" }, deps);
-  const lease = async (generation: Generation) => ({ generation }) as RepositoryPin;
+  const lease = async (generation: Generation) => ({ generation }) as VersionPin;
   const cache = {
     acquireGeneration: lease,
     acquire: async (path: string, signal: AbortSignal) => await lease((await storage.newest(path, signal)) as Generation),

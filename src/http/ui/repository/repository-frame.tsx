@@ -1,6 +1,6 @@
 import type { Child, PropsWithChildren } from "hono/jsx";
 import { type LinkedRepository, pageUrl } from "../layout/page-url.ts";
-import type { RepositoryView } from "./repository-view.ts";
+import type { PageLocation } from "./repository-view.ts";
 import { RevisionMenu } from "./revision-menu.tsx";
 
 /** The tabs of a repository, each with the name of its page and whether the page shows one revision. */
@@ -17,7 +17,7 @@ interface RepositoryFrameProps {
   readonly repository: LinkedRepository;
   readonly tab: keyof typeof tabs;
   /** Only if the page shows one revision. */
-  readonly view?: RepositoryView;
+  readonly view?: PageLocation;
   /** The name of the page that shows the same path in another revision. Default: the page of the tab. */
   readonly page?: string;
 }

@@ -7,7 +7,7 @@ import { type LinkedRepository, linkedRepository } from "../layout/page-url.ts";
 /**
  * The newest version of a repository, and what a URL path such as `main/src/a.c` resolves to in it. Dispose it when the page is rendered.
  */
-export interface RepositoryView extends AsyncDisposable {
+export interface PageLocation extends AsyncDisposable {
   readonly repository: LinkedRepository;
   readonly version: RepositoryVersion;
   /** That of the request. */
@@ -28,7 +28,7 @@ interface OpenDeps {
 }
 
 /** Opens the repository of a request. `rest` is `REVISION/PATH` as it stands in the address. Errors: `not_found`, those of `openForRead`. */
-export async function openView(request: WebRequest, rest: string, deps: OpenDeps): Promise<RepositoryView> {
+export async function openView(request: WebRequest, rest: string, deps: OpenDeps): Promise<PageLocation> {
   const repository = repositoryOf(request, deps);
   const { signal } = request;
   const text = decodeBytes(rest);

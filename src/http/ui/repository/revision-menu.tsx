@@ -7,7 +7,7 @@ import { plainText } from "../layout/plain-text.ts";
 import type { Page } from "../page.ts";
 import { firstRefs } from "./first-refs.ts";
 import { namesCommit } from "./names-commit.ts";
-import { openView, type RepositoryView } from "./repository-view.ts";
+import { openView, type PageLocation } from "./repository-view.ts";
 import { shortRevision } from "./short-revision.ts";
 
 /** The maximum number of branches, and of tags, in the menu. Their own pages list all of them. */
@@ -16,7 +16,7 @@ const maxMenuRefs = 50;
 const orRootParameter = "or-root";
 
 interface RevisionMenuProps {
-  readonly view: RepositoryView;
+  readonly view: PageLocation;
   /** The name of the page that shows the same path in another revision. */
   readonly page: string;
 }

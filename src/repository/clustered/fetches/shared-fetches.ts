@@ -1,7 +1,7 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { join } from "node:path";
 import { attribute, type Clock, CodedError, requesterOf } from "../../../base/index.ts";
-import { type RepositoryCache, type RepositoryPin, refsKey } from "../../../cache/index.ts";
+import { type RepositoryCache, refsKey, type VersionPin } from "../../../cache/index.ts";
 import { type FetchCommand, type Git, readFetchRequest, type UploadPackOptions } from "../../../git/index.ts";
 import type { Counter, Logger, Metrics } from "../../../observability/index.ts";
 import { contentDigest } from "../../../storage/index.ts";
@@ -81,7 +81,7 @@ export class SharedFetches implements Disposable {
   }
 
   /** Serves one request to `git-upload-pack`. */
-  async *serve(pin: RepositoryPin, body: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncGenerator<Uint8Array> {
+  async *serve(pin: VersionPin, body: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncGenerator<Uint8Array> {
     if (this.#options.maxDiskBytes === 0 || options.gitProtocol !== "version=2")
       return yield* repairingUploadPack(this.#deps, pin, body, options);
     const request = await readFetchRequest(body, options.signal, this.#deps.git.memory);
@@ -108,7 +108,7 @@ export class SharedFetches implements Disposable {
     for (const entry of this.#entries.values()) this.#evict(entry);
   }
 
-  #begin(key: string, pin: RepositoryPin, command: FetchCommand, options: UploadPackOptions): SharedResponse {
+  #begin(key: string, pin: VersionPin, command: FetchCommand, options: UploadPackOptions): SharedResponse {
     this.#fetches.add(1, { answer: "computed" });
     let gitFailed = false;
     const onFailure = (error: CodedError) => {
@@ -151,7 +151,7 @@ export class SharedFetches implements Disposable {
   }
 
   /** The first client may disconnect, so the run has its own pin. */
-  async *#compute({ generation }: RepositoryPin, { bytes, refs }: FetchCommand, options: UploadPackOptions): AsyncGenerator<Uint8Array> {
+  async *#compute({ generation }: VersionPin, { bytes, refs }: FetchCommand, options: UploadPackOptions): AsyncGenerator<Uint8Array> {
     await using pin = await this.#deps.cache.acquireGeneration(generation, options.signal);
     yield* repairingUploadPack(this.#deps, pin, once(bytes), { ...options, withRefs: refs === "tags" ? refs : refs === "all" });
   }
@@ -248,7 +248,7 @@ async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
  * The cache key: equal for commands that may share a response. Pushes and compactions keep every object, so generations differ for a
  * command only in the refs that it depends on, and after a prune.
  */
-export function responseKey({ generation, refs }: Pick<RepositoryPin, "generation" | "refs">, command: FetchCommand): string {
+export function responseKey({ generation, refs }: Pick<VersionPin, "generation" | "refs">, command: FetchCommand): string {
   const facts = { none: () => "", tags: () => refsKey({ generation, refs, prefix: "refs/tags/" }), all: () => contentDigest(generation) };
   return [generation.repoId, generation.pruneEpoch, command.digest, facts[command.refs]()].join(".");
 }

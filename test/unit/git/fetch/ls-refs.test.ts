@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { lsRefs } from "../../../../src/git/fetch/ls-refs.ts";
-import type { RepositoryView } from "../../../../src/git/index.ts";
+import type { VersionView } from "../../../../src/git/index.ts";
 import { encodePkt, PktReader } from "../../../../src/git/protocol/pkt-line.ts";
 import type { RefEntry } from "../../../../src/refs/index.ts";
 import { refViewOf } from "../../../support/git/git-fixture.ts";
@@ -8,7 +8,7 @@ import { refViewOf } from "../../../support/git/git-fixture.ts";
 const oid = "1".repeat(40);
 const peeled = "2".repeat(40);
 
-function viewOf(refs: RefEntry[]): RepositoryView {
+function viewOf(refs: RefEntry[]): VersionView {
   return {
     objectFormat: "sha1",
     head: "refs/heads/main",
@@ -25,7 +25,7 @@ const filled = viewOf([
 ]);
 
 /** `|` stands for the delimiter. */
-async function ask(view: RepositoryView, ...lines: string[]): Promise<string[]> {
+async function ask(view: VersionView, ...lines: string[]): Promise<string[]> {
   const body = Buffer.concat([...lines.map((line) => (line === "|" ? Buffer.from("0001") : encodePkt(line))), Buffer.from("0000")]);
   const reader = new PktReader(
     { maxBytes: 1 << 24 },

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { RepositoryView } from "../../../../src/git/index.ts";
+import type { VersionView } from "../../../../src/git/index.ts";
 import { advertiseRefs } from "../../../../src/git/protocol/ref-advertisement.ts";
 import type { RefEntry } from "../../../../src/refs/index.ts";
 import { refViewOf } from "../../../support/git/git-fixture.ts";
@@ -7,7 +7,7 @@ import { refViewOf } from "../../../support/git/git-fixture.ts";
 const oid = "1".repeat(40);
 const peeled = "2".repeat(40);
 
-function viewOf(refs: RefEntry[], objectFormat: "sha1" | "sha256" = "sha1"): RepositoryView {
+function viewOf(refs: RefEntry[], objectFormat: "sha1" | "sha256" = "sha1"): VersionView {
   return {
     objectFormat,
     head: "refs/heads/main",
@@ -17,7 +17,7 @@ function viewOf(refs: RefEntry[], objectFormat: "sha1" | "sha256" = "sha1"): Rep
   };
 }
 
-function text(view: RepositoryView, service: "git-upload-pack" | "git-receive-pack", gitProtocol = ""): string {
+function text(view: VersionView, service: "git-upload-pack" | "git-receive-pack", gitProtocol = ""): string {
   return Buffer.concat([...advertiseRefs(view, service, gitProtocol, "git/test")]).toString("latin1");
 }
 

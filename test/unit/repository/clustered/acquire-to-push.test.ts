@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
-import type { RepositoryPin } from "../../../../src/cache/index.ts";
+import type { VersionPin } from "../../../../src/cache/index.ts";
 import { acquireToPush } from "../../../../src/repository/clustered/acquire-to-push.ts";
 import type { Pack } from "../../../../src/storage/index.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
@@ -23,7 +23,7 @@ function acquire(step: "advertise" | "receive" = "receive") {
   const lease = async () => {
     open++;
     const generation = fakeGeneration("a", { packs: Array.from({ length: packs }, () => pack) });
-    return { generation, [Symbol.asyncDispose]: async () => void open-- } as unknown as RepositoryPin;
+    return { generation, [Symbol.asyncDispose]: async () => void open-- } as unknown as VersionPin;
   };
   const onUsed = (generation: { readonly packs: readonly unknown[] }) => void seen.push(generation.packs.length);
   return acquireToPush(

@@ -8,7 +8,7 @@ import { RelativeTime } from "../../layout/relative-time.tsx";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
 import type { PagesDeps } from "../../page.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
-import { openView, type RepositoryView } from "../repository-view.ts";
+import { openView, type PageLocation } from "../repository-view.ts";
 import { entryAt } from "./entry-at.ts";
 import { FileBar } from "./file-bar.tsx";
 import { LineLinks, lineStart } from "./line-links.tsx";
@@ -50,7 +50,7 @@ function unsupportedKind({ lfs, encoding, start, sizeBytes }: TextFile): string 
   return isAligned ? undefined : "this UTF-16 file";
 }
 
-async function content(view: RepositoryView, window: TextWindow, signal: AbortSignal, deps: PagesDeps): Promise<Child> {
+async function content(view: PageLocation, window: TextWindow, signal: AbortSignal, deps: PagesDeps): Promise<Child> {
   const { repository, revision, path, version, commitOid = "" } = view;
   const { lines, first, next, isCut } = window;
   if (isCut) return <p class="notice">Some lines of this file are too long.</p>;
@@ -91,7 +91,7 @@ async function content(view: RepositoryView, window: TextWindow, signal: AbortSi
 }
 
 interface BlameCommitProps {
-  readonly view: RepositoryView;
+  readonly view: PageLocation;
   readonly group: BlamedLines;
   readonly nowMs: number;
 }

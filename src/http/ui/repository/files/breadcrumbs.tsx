@@ -3,10 +3,10 @@ import { decodeText } from "../../../../operations/read/index.ts";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { projectName } from "../project-name.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import type { PageLocation } from "../repository-view.ts";
 
 /** The path that a page shows, with a link to each parent directory. */
-export function Breadcrumbs({ view: { repository, revision, path } }: { readonly view: RepositoryView }): Child {
+export function Breadcrumbs({ view: { repository, revision, path } }: { readonly view: PageLocation }): Child {
   const parts = path === "" ? [] : path.split("/");
   const root = projectName(repository);
   return (

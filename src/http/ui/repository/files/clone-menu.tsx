@@ -4,11 +4,11 @@ import { Command } from "../../layout/command.tsx";
 import { cloneUrl, GitCommands } from "../../layout/git-commands.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
-import type { RepositoryView } from "../repository-view.ts";
+import type { PageLocation } from "../repository-view.ts";
 import { shortRevision } from "../short-revision.ts";
 
 interface CloneProps {
-  readonly view: RepositoryView;
+  readonly view: PageLocation;
   /** The base URL under which the client reaches this node. */
   readonly baseUrl: string;
 }

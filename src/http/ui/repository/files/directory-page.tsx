@@ -6,7 +6,7 @@ import { PageLinks, pageStart } from "../../layout/page-links.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import type { PagesDeps } from "../../page.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
-import { openView, type RepositoryView } from "../repository-view.ts";
+import { openView, type PageLocation } from "../repository-view.ts";
 import { Breadcrumbs } from "./breadcrumbs.tsx";
 import { CloneMenu, EmptyRepository } from "./clone-menu.tsx";
 import { type ListedDirectory, listDirectory } from "./directory.ts";
@@ -34,7 +34,7 @@ export async function directoryPage(request: WebRequest, rest: string, deps: Pag
 
 async function* parts(
   request: WebRequest,
-  view: RepositoryView,
+  view: PageLocation,
   listed: ListedDirectory,
   start: number,
   deps: PagesDeps,
@@ -65,7 +65,7 @@ async function* parts(
   if (readme) yield await readmeOf(view, path === "" ? readme.name : `${path}/${readme.name}`, deps);
 }
 
-function Submodule({ view, oid }: { readonly view: RepositoryView; readonly oid: string }): Child {
+function Submodule({ view, oid }: { readonly view: PageLocation; readonly oid: string }): Child {
   return (
     <RepositoryFrame repository={view.repository} tab="Files" view={view}>
       <div class="bar">

@@ -7,11 +7,11 @@ import { plainText } from "../../layout/plain-text.ts";
 import { RelativeTime } from "../../layout/relative-time.tsx";
 import { TableHead } from "../../layout/table-head.tsx";
 import type { FormattedCommit } from "../history/formatted-commit.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import type { PageLocation } from "../repository-view.ts";
 import type { ListedEntry } from "./directory.ts";
 
 interface DirectoryTableProps {
-  readonly view: RepositoryView;
+  readonly view: PageLocation;
   readonly entries: readonly ListedEntry[];
   /** Undefined if the lookup timed out. */
   readonly commits: ReadonlyMap<ByteString, FormattedCommit> | undefined;

@@ -1,7 +1,7 @@
 import { afterPollPhase, CodedError } from "../../../../base/index.ts";
 import { parseTree, type TreeEntry, typeOfMode } from "../../../../git/index.ts";
 import type { PathEntry } from "../../../../operations/read/index.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import type { PageLocation } from "../repository-view.ts";
 
 /** An entry of a directory. */
 export type ListedEntry = TreeEntry & Pick<PathEntry, "type">;
@@ -20,7 +20,7 @@ const entriesPerYield = 2000;
 
 /** Reads the directory `treeOid`. Errors: `not_found`, those of `RepositoryVersion.readObject`. */
 export async function listDirectory(
-  { version }: RepositoryView,
+  { version }: PageLocation,
   treeOid: string,
   { start, count }: { readonly start: number; readonly count: number },
   signal: AbortSignal,

@@ -1,12 +1,12 @@
 import { CodedError } from "../../../../base/index.ts";
 import { typeOfMode } from "../../../../git/index.ts";
 import { type PathEntry, TreeEntryFinder } from "../../../../operations/read/index.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import type { PageLocation } from "../repository-view.ts";
 
 const treeMode = 0o040000;
 
 /** Finds what the view's path names. Errors: `not_found`. */
-export async function entryAt({ version, path, commitOid }: RepositoryView, signal: AbortSignal): Promise<PathEntry> {
+export async function entryAt({ version, path, commitOid }: PageLocation, signal: AbortSignal): Promise<PathEntry> {
   if (commitOid === undefined) throw new CodedError("not_found", "nothing was pushed to this repository yet");
   if (path === "") {
     const root = await version.describeObject(commitOid, { as: "tree" }, signal);

@@ -1,12 +1,12 @@
 import type { Child } from "hono/jsx";
 import { formatSize } from "../../layout/format-size.ts";
 import { pageUrl } from "../../layout/page-url.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import type { PageLocation } from "../repository-view.ts";
 import { Breadcrumbs } from "./breadcrumbs.tsx";
 import type { TextFile } from "./open-file.ts";
 
 interface FileBarProps {
-  readonly view: RepositoryView;
+  readonly view: PageLocation;
   readonly page: "blob" | "blame";
   readonly file: TextFile;
   /** Whether the file has both a rendered view and a source view. */

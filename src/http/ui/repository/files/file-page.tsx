@@ -6,7 +6,7 @@ import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import type { PagesDeps } from "../../page.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
-import { openView, type RepositoryView } from "../repository-view.ts";
+import { openView, type PageLocation } from "../repository-view.ts";
 import { entryAt } from "./entry-at.ts";
 import { FileBar } from "./file-bar.tsx";
 import { LineLinks, lineStart } from "./line-links.tsx";
@@ -32,7 +32,7 @@ export async function filePage(request: WebRequest, rest: string, deps: PagesDep
 }
 
 interface FileView {
-  readonly view: RepositoryView;
+  readonly view: PageLocation;
   readonly file: TextFile;
   readonly window: TextWindow;
   /** Whether a document is shown as its source. */

@@ -5,7 +5,7 @@ import type { Repositories, RepositoryVersion } from "../../../../repository/ind
 import { type MonitorDeps, TaskTracker } from "../../../../tasks/index.ts";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
 import { type FormattedCommit, formatCommit } from "../history/formatted-commit.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import type { PageLocation } from "../repository-view.ts";
 
 export interface LastCommitsDeps extends MonitorDeps {
   readonly repositories: () => Repositories;
@@ -13,7 +13,7 @@ export interface LastCommitsDeps extends MonitorDeps {
   readonly logger: Logger;
 }
 
-type DirectoryLocation = Pick<RepositoryView, "repository" | "commitOid" | "path">;
+type DirectoryLocation = Pick<PageLocation, "repository" | "commitOid" | "path">;
 
 /** A page waits this long for the commits. */
 const pageTimeoutMs = 700;
@@ -39,7 +39,7 @@ export class LastCommits implements AsyncDisposable {
 
   /** The commits by the names of the entries. Undefined if they are not known yet. */
   async of(
-    view: RepositoryView,
+    view: PageLocation,
     names: readonly ByteString[],
     signal: AbortSignal,
   ): Promise<ReadonlyMap<ByteString, FormattedCommit> | undefined> {

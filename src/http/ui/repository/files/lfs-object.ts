@@ -1,7 +1,7 @@
 import { CodedError } from "../../../../base/index.ts";
 import type { ByteRange } from "../../../site/index.ts";
 import type { PagesDeps } from "../../page.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import type { PageLocation } from "../repository-view.ts";
 
 /** Bytes that can be read more than once, and in ranges. */
 export interface Content {
@@ -13,7 +13,7 @@ export interface Content {
 
 /** Opens an LFS object of the view's repository. Undefined if it was never uploaded. */
 export async function openLfsObject(
-  { repository }: RepositoryView,
+  { repository }: PageLocation,
   oid: string,
   { lfs }: PagesDeps,
   signal: AbortSignal,

@@ -2,7 +2,7 @@ import { type ByteString, CodedError, decodeLfsPointer, lfsPointerCutoffBytes } 
 import { isSymbolicLink, typeOfMode } from "../../../../git/index.ts";
 import { Attributes, encodingSampleBytes, fileEncoding, readAll, readBlob, streamBlobRange } from "../../../../operations/read/index.ts";
 import type { PagesDeps } from "../../page.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import type { PageLocation } from "../repository-view.ts";
 import { type Content, openLfsObject } from "./lfs-object.ts";
 
 /** A file as a checkout has it: with its LFS object instead of the pointer. */
@@ -23,7 +23,7 @@ export interface TextFile extends OpenFile {
 
 /** Opens the file of a tree entry. Errors: `not_found`, also for directories and submodules. */
 export async function openFile(
-  view: RepositoryView,
+  view: PageLocation,
   { path, mode, oid }: { readonly path: ByteString; readonly mode: number; readonly oid: string },
   deps: PagesDeps,
 ): Promise<OpenFile> {
@@ -38,7 +38,7 @@ export async function openFile(
 }
 
 /** Reads the start of a file to find its encoding. */
-export async function withEncoding({ version, commitOid = "", signal }: RepositoryView, file: OpenFile): Promise<TextFile> {
+export async function withEncoding({ version, commitOid = "", signal }: PageLocation, file: OpenFile): Promise<TextFile> {
   const start = await readAll(file.read({ from: 0, to: Math.min(file.sizeBytes, encodingSampleBytes) }));
   return { ...file, start, encoding: await fileEncoding(start, file.path, new Attributes(version, commitOid), signal) };
 }

@@ -1,6 +1,6 @@
 import { fileResponse, responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
 import type { PagesDeps } from "../../page.ts";
-import { openView, type RepositoryView } from "../repository-view.ts";
+import { openView, type PageLocation } from "../repository-view.ts";
 import { entryAt } from "./entry-at.ts";
 import { type OpenFile, openFile, withEncoding } from "./open-file.ts";
 import { imageType } from "./raw-type.ts";
@@ -26,7 +26,7 @@ export async function rawPage(request: WebRequest, rest: string, deps: PagesDeps
 }
 
 /** Only these two types, because a browser might execute others. */
-async function safeContentType(view: RepositoryView, file: OpenFile): Promise<string> {
+async function safeContentType(view: PageLocation, file: OpenFile): Promise<string> {
   const { encoding } = await withEncoding(view, file);
   return encoding === undefined ? "application/octet-stream" : `text/plain; charset=${encoding}`;
 }

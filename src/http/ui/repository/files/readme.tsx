@@ -5,13 +5,13 @@ import { decodeText, followLinks } from "../../../../operations/read/index.ts";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import type { PagesDeps } from "../../page.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import type { PageLocation } from "../repository-view.ts";
 import { openFile, type TextFile, withEncoding } from "./open-file.ts";
 import { isMarkdown, renderedMarkdown, TruncatedNotice } from "./rendered-markdown.tsx";
 import { textWindow } from "./text-window.ts";
 
 /** Renders the README at `path`. For a symbolic link, that is its target, and relative links start in the target's directory. */
-export async function readmeOf(view: RepositoryView, path: ByteString, deps: PagesDeps): Promise<Child> {
+export async function readmeOf(view: PageLocation, path: ByteString, deps: PagesDeps): Promise<Child> {
   const { version, commitOid = "", signal } = view;
   const name = plainText(decodeText(path.slice(path.lastIndexOf("/") + 1)));
   const entry = await followLinks(version, commitOid, path, signal);
@@ -26,7 +26,7 @@ export async function readmeOf(view: RepositoryView, path: ByteString, deps: Pag
   );
 }
 
-async function plainReadme({ repository, revision }: RepositoryView, file: TextFile): Promise<Child> {
+async function plainReadme({ repository, revision }: PageLocation, file: TextFile): Promise<Child> {
   const { lines, isCut, next } = await textWindow(file, 1);
   return (
     <>

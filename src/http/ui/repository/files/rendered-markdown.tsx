@@ -5,7 +5,7 @@ import { decodeAs } from "../../../../operations/read/index.ts";
 import { encodeBytes } from "../../../site/index.ts";
 import { pageUrl } from "../../layout/page-url.ts";
 import type { PagesDeps } from "../../page.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import type { PageLocation } from "../repository-view.ts";
 import type { TextFile } from "./open-file.ts";
 
 /** A document is rendered whole up to this size, because links and footnotes are often defined at its end. */
@@ -18,7 +18,7 @@ export function isMarkdown(path: ByteString): boolean {
 
 /** Renders a Markdown file. Undefined if rendering times out or fails. */
 export async function renderedMarkdown(
-  { repository, revision, signal }: RepositoryView,
+  { repository, revision, signal }: PageLocation,
   { path, start, sizeBytes, encoding = "utf-8" }: TextFile,
   deps: PagesDeps,
 ): Promise<Child | undefined> {

@@ -11,7 +11,7 @@ import type { PagesDeps } from "../../page.ts";
 import { diffParts } from "../diffs/diff-parts.tsx";
 import { plainDiffResponse, plainTextResponse } from "../diffs/plain-diff.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
-import { openView, type RepositoryView } from "../repository-view.ts";
+import { openView, type PageLocation } from "../repository-view.ts";
 import { CommitDetails } from "./commit-details.tsx";
 import { type FormattedCommit, formatCommit } from "./formatted-commit.ts";
 import { RefLabels } from "./ref-label.tsx";
@@ -41,13 +41,13 @@ export async function commitPage(request: WebRequest, rest: string, deps: PagesD
   });
 }
 
-async function readCommit({ version, commitOid }: RepositoryView, signal: AbortSignal): Promise<GitObject> {
+async function readCommit({ version, commitOid }: PageLocation, signal: AbortSignal): Promise<GitObject> {
   const commit = commitOid === undefined ? undefined : await version.readObject(commitOid, { as: "commit" }, signal);
   if (!commit) throw new CodedError("not_found", "the repository has no such commit");
   return commit;
 }
 
-async function* commitParts(view: RepositoryView, commit: FormattedCommit, request: WebRequest, deps: PagesDeps): AsyncGenerator<Child> {
+async function* commitParts(view: PageLocation, commit: FormattedCommit, request: WebRequest, deps: PagesDeps): AsyncGenerator<Child> {
   const { repository, version, path } = view;
   const { oid, parents } = commit;
   const { signal, query } = request;
@@ -82,7 +82,7 @@ async function* commitParts(view: RepositoryView, commit: FormattedCommit, reque
 }
 
 /** The branches and tags that contain a commit. Undefined if there are too many to search. */
-async function findContainingRefs({ version }: RepositoryView, oid: string, signal: AbortSignal): Promise<readonly RefEntry[] | undefined> {
+async function findContainingRefs({ version }: PageLocation, oid: string, signal: AbortSignal): Promise<readonly RefEntry[] | undefined> {
   const refs: RefEntry[] = [];
   for (const prefix of ["refs/heads/", "refs/tags/"]) {
     for await (const ref of eachRef(version.refs, prefix)) {

@@ -9,7 +9,7 @@ import { plainText } from "../../layout/plain-text.ts";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
 import type { PagesDeps } from "../../page.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
-import { openView, type RepositoryView } from "../repository-view.ts";
+import { openView, type PageLocation } from "../repository-view.ts";
 import { CommitGraph, type GraphRow } from "./commit-graph.ts";
 import { CommitList, listedCommits } from "./commit-list.tsx";
 
@@ -28,7 +28,7 @@ export async function commitsPage(request: WebRequest, rest: string, deps: Pages
   });
 }
 
-async function* commitsParts(view: RepositoryView, { query, signal }: WebRequest, deps: PagesDeps): AsyncGenerator<Child> {
+async function* commitsParts(view: PageLocation, { query, signal }: WebRequest, deps: PagesDeps): AsyncGenerator<Child> {
   const { repository, version, revision, path, commitOid } = view;
   yield (
     <RepositoryFrame repository={repository} tab="Commits" view={view} page="commits">
@@ -74,7 +74,7 @@ interface FoundCommits {
   readonly graph: ReadonlyMap<string, GraphRow> | undefined;
 }
 
-async function historyOf({ version }: RepositoryView, commitOid: string, start: number, signal: AbortSignal): Promise<FoundCommits> {
+async function historyOf({ version }: PageLocation, commitOid: string, start: number, signal: AbortSignal): Promise<FoundCommits> {
   const skip = start > maxGraphed ? start : 0;
   const graph = new CommitGraph();
   const rows = new Map<string, GraphRow>();
@@ -88,12 +88,7 @@ async function historyOf({ version }: RepositoryView, commitOid: string, start: 
   return { oids: [...rows.keys()], graph: rows };
 }
 
-async function pathHistoryOf(
-  { version, path }: RepositoryView,
-  commitOid: string,
-  skip: number,
-  signal: AbortSignal,
-): Promise<FoundCommits> {
+async function pathHistoryOf({ version, path }: PageLocation, commitOid: string, skip: number, signal: AbortSignal): Promise<FoundCommits> {
   const oids: string[] = [];
   const filter = { paths: [path], literalPaths: true, skip, maxCount: pageSize + 1 };
   for await (const batch of walkCommits(version, new Set([commitOid]), filter, signal)) oids.push(...batch);

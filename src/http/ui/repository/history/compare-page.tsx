@@ -10,7 +10,7 @@ import type { PagesDeps } from "../../page.ts";
 import { diffParts } from "../diffs/diff-parts.tsx";
 import { plainDiffResponse } from "../diffs/plain-diff.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
-import { openView, type RepositoryView, repositoryOf } from "../repository-view.ts";
+import { openView, type PageLocation, repositoryOf } from "../repository-view.ts";
 import { CommitList, listedCommits } from "./commit-list.tsx";
 import { CompareForm } from "./compare-form.tsx";
 import { type ComparedRange, comparedRange } from "./compared-range.ts";
@@ -41,7 +41,7 @@ export async function comparePage(request: WebRequest, rest: string, deps: Pages
 }
 
 async function* compareParts(
-  view: RepositoryView,
+  view: PageLocation,
   range: ComparedRange | ByteString,
   { query, signal }: WebRequest,
   deps: PagesDeps,
@@ -75,7 +75,7 @@ async function* compareParts(
 }
 
 async function commitsBetween(
-  { repository, version }: RepositoryView,
+  { repository, version }: PageLocation,
   { fromCommit, toCommit }: ComparedRange,
   deps: PagesDeps,
   signal: AbortSignal,

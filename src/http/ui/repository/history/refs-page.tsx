@@ -7,7 +7,7 @@ import { PageLinks, pageStart } from "../../layout/page-links.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import type { Page, PagesDeps } from "../../page.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
-import { openView, type RepositoryView } from "../repository-view.ts";
+import { openView, type PageLocation } from "../repository-view.ts";
 import { BranchTable } from "./branch-table.tsx";
 import { divergenceOf } from "./divergence.ts";
 import { findRefs } from "./find-refs.ts";
@@ -32,7 +32,7 @@ export function refsPage(kind: Kind): Page {
   };
 }
 
-async function* refsParts(kind: Kind, view: RepositoryView, { query, signal }: WebRequest, deps: PagesDeps): AsyncGenerator<Child> {
+async function* refsParts(kind: Kind, view: PageLocation, { query, signal }: WebRequest, deps: PagesDeps): AsyncGenerator<Child> {
   const { repository, version } = view;
   const search = (query.get("search") ?? "").slice(0, 200);
   const start = pageStart(query);

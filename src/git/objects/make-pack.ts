@@ -3,6 +3,10 @@ import { promisify } from "node:util";
 import { constants, createDeflate, deflate, deflateSync, type ZlibOptions } from "node:zlib";
 import { CodedError, nextSlice, pipeThrough, Slices } from "../../base/index.ts";
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
+import type { TreeEntry } from "./parse-tree.ts";
+
+/** In octal digits. */
+const longestMode = 6;
 
 /** An object that the server itself makes. */
 export interface NewObject {
@@ -122,4 +126,20 @@ function entryHeader(type: NewObject["type"], sizeBytes: number): Buffer {
     bytes.push(left & 127);
   }
   return Buffer.from(bytes);
+}
+
+/** The content of a tree object. The caller sorts the entries as git does. */
+export function treeContent(entries: readonly TreeEntry[]): Uint8Array {
+  const bytes = Buffer.allocUnsafe(entries.reduce((sum, { name, oid }) => sum + longestMode + 2 + name.length + oid.length / 2, 0));
+  let end = 0;
+  for (const { mode, name, oid } of entries) {
+    end += bytes.write(`${mode.toString(8)} ${name}\0`, end, "latin1");
+    end += bytes.write(oid, end, "hex");
+  }
+  return bytes.subarray(0, end);
+}
+
+/** The id of the tree object with this content. */
+export function treeOid(content: Uint8Array, format: ObjectFormat): string {
+  return objectIdOf({ type: "tree", content }, format);
 }

@@ -1,4 +1,4 @@
-import { RandomAccessFile } from "../objects/random-access-file.ts";
+import { RandomAccessFile } from "./random-access-file.ts";
 
 const headerBytes = 8;
 const chunkEntryBytes = 12;

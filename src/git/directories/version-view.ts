@@ -1,4 +1,4 @@
-import type { RefSnapshot } from "../refs/index.ts";
+import type { RefSnapshot } from "../../refs/index.ts";
 
 /** Where the objects of one version are. */
 export interface ObjectSnapshot {
@@ -15,7 +15,7 @@ export interface ObjectSnapshot {
 }
 
 /** Directories that git children may read. Nothing is evicted from them while the pin behind them is held. */
-export interface RepositorySnapshot extends ObjectSnapshot {
+export interface VersionDirs extends ObjectSnapshot {
   /** Has `HEAD`, `refs/`, `packed-refs` and `config`, but no objects. The refs may be missing unless they were asked for. */
   readonly gitDir: string;
 }
@@ -24,12 +24,12 @@ export interface RepositorySnapshot extends ObjectSnapshot {
 export type RefScope = boolean | "tags";
 
 /** One version of a repository, as a call sees it. */
-export interface RepositoryView extends RefSnapshot {
+export interface VersionView extends RefSnapshot {
   /**
    * The directories. The first call fills the cache. Ask for the refs only where git itself looks them up, because each version has to write its
    * own.
    */
-  snapshot(signal: AbortSignal, options?: { readonly withRefs: RefScope }): Promise<RepositorySnapshot>;
+  snapshot(signal: AbortSignal, options?: { readonly withRefs: RefScope }): Promise<VersionDirs>;
   /**
    * Only the objects, without checking that the files still exist: for callers that retry after git reports damage. Absent where `snapshot`
    * is as cheap.
@@ -38,6 +38,6 @@ export interface RepositoryView extends RefSnapshot {
 }
 
 /** The objects of a view, at the least cost. */
-export async function objectsOf(view: RepositoryView, signal: AbortSignal): Promise<ObjectSnapshot> {
+export async function objectsOf(view: VersionView, signal: AbortSignal): Promise<ObjectSnapshot> {
   return await (view.objects ? view.objects(signal) : view.snapshot(signal));
 }

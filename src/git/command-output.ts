@@ -1,12 +1,13 @@
 import { join } from "node:path";
-import type { DiffTreePool } from "../diffs/diff-tree-pool.ts";
-import type { Git, ReadCommand } from "../git.ts";
-import type { ObjectDraft } from "../objects/object-draft.ts";
-import { objectIdOf } from "../push/make-pack.ts";
-import type { RepositorySnapshot, RepositoryView } from "../repository-view.ts";
-import { feed } from "./feed.ts";
-import type { GitDirectories } from "./git-environment.ts";
-import { type GitInvocation, gitFailed, type ProcessGate } from "./process-gate.ts";
+import type { DiffTreePool } from "./diffs/diff-tree-pool.ts";
+import type { VersionDirs, VersionView } from "./directories/version-view.ts";
+import type { Git } from "./git.ts";
+import { objectIdOf } from "./objects/make-pack.ts";
+import type { ObjectDraft } from "./objects/object-draft.ts";
+import type { ReadCommand } from "./objects/read-command.ts";
+import { feed } from "./processes/feed.ts";
+import type { GitDirectories } from "./processes/git-environment.ts";
+import { type GitInvocation, gitFailed, type ProcessGate } from "./processes/process-gate.ts";
 
 export interface CommandOutputDeps {
   readonly gate: ProcessGate;
@@ -17,7 +18,7 @@ export interface CommandOutputDeps {
 /** Runs a command that reads `view` and yields its output. Errors: `git_failed` with the exit code, those of the gate. */
 export async function* commandOutput(
   { gate, diffs, createDraft }: CommandOutputDeps,
-  view: RepositoryView,
+  view: VersionView,
   request: ReadCommand,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
@@ -47,7 +48,7 @@ export async function* commandOutput(
   }
 }
 
-function attributeSettings(view: RepositoryView, file: string | undefined): Pick<GitInvocation, "attributesOid" | "config"> {
+function attributeSettings(view: VersionView, file: string | undefined): Pick<GitInvocation, "attributesOid" | "config"> {
   if (file === undefined) return { attributesOid: view.refs.get(view.head)?.oid };
   // A tree's attributes take precedence over the file, and some versions of git default to HEAD's.
   const emptyTree = objectIdOf({ type: "tree", content: new Uint8Array() }, view.objectFormat);
@@ -55,7 +56,7 @@ function attributeSettings(view: RepositoryView, file: string | undefined): Pick
 }
 
 /** Git writes new objects into the first directory and reads from all. */
-function withDraft(snapshot: RepositorySnapshot, draft: Pick<ObjectDraft, "objectDir"> | undefined): GitDirectories {
+function withDraft(snapshot: VersionDirs, draft: Pick<ObjectDraft, "objectDir"> | undefined): GitDirectories {
   if (!draft) return snapshot;
   const { objectDir } = draft;
   const alternates = [snapshot.objectDir, ...(snapshot.alternates ?? [])];

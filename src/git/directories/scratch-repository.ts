@@ -1,6 +1,6 @@
-import { rm, writeFile } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, forEachInSlices, makeDir, mapInSlices } from "../base/index.ts";
+import { type ByteString, forEachInSlices, makeDir, mapInSlices } from "../../base/index.ts";
 import {
   distinctTips,
   type ObjectFormat,
@@ -10,16 +10,15 @@ import {
   type RefUpdate,
   updatesBetween,
   zeroOid,
-} from "../refs/index.ts";
-import { initGitDir } from "./init-git-dir.ts";
-import { privateSubdirectory } from "./private-subdirectory.ts";
-import type { GitDirectories } from "./processes/git-environment.ts";
-import { gitFailed, type ProcessGate } from "./processes/process-gate.ts";
-import { readOutput } from "./processes/read-output.ts";
-import type { RepositoryView } from "./repository-view.ts";
+} from "../../refs/index.ts";
+import type { GitDirectories } from "../processes/git-environment.ts";
+import { privateSubdirectory } from "../processes/private-subdirectory.ts";
+import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
+import { readOutput } from "../processes/read-output.ts";
+import type { VersionView } from "./version-view.ts";
 
 /** The repository that a scratch repository stands in for, or only the object format of one that does not exist yet. */
-export type ScratchBase = RepositoryView | { readonly objectFormat: ObjectFormat };
+export type ScratchBase = VersionView | { readonly objectFormat: ObjectFormat };
 
 export interface ScratchDeps {
   readonly gate: ProcessGate;
@@ -103,4 +102,19 @@ export async function writeGitDir(gitDir: string, objectFormat: ObjectFormat, re
   await initGitDir(gitDir, objectFormat, "refs/heads/main");
   const lines = await mapInSlices(refs, ({ name, oid }) => `${oid} ${name}\n`);
   await writeFile(join(gitDir, "packed-refs"), lines.join(""), "latin1");
+}
+
+/** Makes an empty directory a bare repository without refs and without an object directory. */
+export async function initGitDir(gitDir: string, format: ObjectFormat, head: ByteString): Promise<void> {
+  await Promise.all([
+    mkdir(join(gitDir, "refs")),
+    writeFile(join(gitDir, "HEAD"), `ref: ${head}\n`, "latin1"),
+    writeFile(join(gitDir, "config"), configOf(format)),
+  ]);
+}
+
+function configOf(format: ObjectFormat): string {
+  return format === "sha1"
+    ? "[core]\n\trepositoryformatversion = 0\n\tbare = true\n"
+    : "[core]\n\trepositoryformatversion = 1\n\tbare = true\n[extensions]\n\tobjectformat = sha256\n";
 }
