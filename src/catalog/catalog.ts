@@ -71,7 +71,7 @@ export interface Catalog extends AsyncDisposable {
    * Waits until the queued change of `path` is written, then stores the write's position in `token`. If `signal` aborts
    * first or the database is unavailable, the token sends the caller's reads to the primary. Never rejects.
    */
-  settle(path: string, token: CatalogToken, signal: AbortSignal): Promise<void>;
+  awaitCatalogWrite(path: string, token: CatalogToken, signal: AbortSignal): Promise<void>;
   /** Where the repository is served, as far as this node knows without a query. */
   placementOf(path: string): Placement;
   /** Replaces the hot repositories that `node` has reported. Valid for `validMs`. Errors: those of the database. */

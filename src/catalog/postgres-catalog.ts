@@ -185,7 +185,7 @@ class PostgresCatalog implements Catalog {
     return this.#deps.database.balancer?.openToken(given);
   }
 
-  async settle(path: string, token: CatalogToken, signal: AbortSignal): Promise<void> {
+  async awaitCatalogWrite(path: string, token: CatalogToken, signal: AbortSignal): Promise<void> {
     while (this.#health.ok && this.#queue.has(path) && !signal.aborted) {
       this.#hurry();
       await abortable(this.#written.promise, signal).catch(() => {});

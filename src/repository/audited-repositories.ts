@@ -20,12 +20,11 @@ import type {
   OpenOptions,
   Repositories,
   RepositoryCheck,
-  RepositoryInfo,
   RepositoryQuery,
-  RepositoryVersion,
   RepositoryWrite,
   StorageStatus,
 } from "./repositories.ts";
+import type { RepositoryInfo, RepositoryVersion } from "./repository-version.ts";
 import { AuditedWrite } from "./write/audited-write.ts";
 
 interface Change {
@@ -138,8 +137,8 @@ export class AuditedRepositories implements Repositories {
     return this.#repositories.openToken(given);
   }
 
-  settle(name: RepositoryName, token: CatalogToken, signal: AbortSignal): Promise<void> {
-    return this.#repositories.settle(name, token, signal);
+  awaitCatalogWrite(name: RepositoryName, token: CatalogToken, signal: AbortSignal): Promise<void> {
+    return this.#repositories.awaitCatalogWrite(name, token, signal);
   }
 
   #audited(generations: Generations): Generations {

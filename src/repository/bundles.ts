@@ -1,7 +1,8 @@
 import { type ByteString, type Caller, CodedError, forEachInSlices, type MemoryReservation, type RepositoryName } from "../base/index.ts";
 import { type BundleHeader, type OpenBundle, openBundle } from "../git/index.ts";
 import { defaultHead, type RefUpdate, type RefView, zeroOid } from "../refs/index.ts";
-import type { CreateOptions, Repositories, RepositoryVersion } from "./repositories.ts";
+import type { CreateOptions, Repositories } from "./repositories.ts";
+import type { RepositoryVersion } from "./repository-version.ts";
 import { batchesOf, pushImport } from "./write/import-refs.ts";
 
 interface BundleRequest {

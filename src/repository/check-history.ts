@@ -1,6 +1,6 @@
 import { CodedError } from "../base/index.ts";
 import { isZeroOid, type RefUpdate } from "../refs/index.ts";
-import type { RepositoryVersion } from "./repositories.ts";
+import type { RepositoryVersion } from "./repository-version.ts";
 
 /** A walk over new history stops at these tips, and at the old values of the refs. */
 const maxKnownTips = 200;

@@ -2,7 +2,8 @@ import { type Clock, CodedError, linkSignals, onePerTurn, sharedAbortController,
 import { type GitService, Negotiation, type ProgramOutput, RequestSplitter, readArchiveRequest, untilAborted } from "../git/index.ts";
 import type { CallLimits } from "../policy/limits/index.ts";
 import { openForRead, openForWrite } from "./open-for-caller.ts";
-import type { Repositories, RepositoryVersion } from "./repositories.ts";
+import type { Repositories } from "./repositories.ts";
+import type { RepositoryVersion } from "./repository-version.ts";
 import { knownProtocol, type SmartHttpRequest } from "./smart-http.ts";
 import { withRelease } from "./with-release.ts";
 

@@ -20,15 +20,8 @@ export { isObjectPool } from "./object-pools.ts";
 export { openForRead, openForWrite } from "./open-for-caller.ts";
 export { createFromRemote, fetchRemote } from "./remote-imports.ts";
 export { contentOf, createReplica, type Replica, type ReplicaTarget, replicate } from "./replicate.ts";
-export type {
-  CreateOptions,
-  ForkOptions,
-  Repositories,
-  RepositoryCheck,
-  RepositoryInfo,
-  RepositoryVersion,
-  RepositoryWrite,
-} from "./repositories.ts";
+export type { CreateOptions, ForkOptions, Repositories, RepositoryCheck, RepositoryWrite } from "./repositories.ts";
+export type { RepositoryInfo, RepositoryVersion } from "./repository-version.ts";
 export { rewriteHistory } from "./rewrite-history.ts";
 export { createSmartHttp, type SmartHttp, type SmartHttpRequest } from "./smart-http.ts";
 export { StandaloneRepositories } from "./standalone/standalone-repositories.ts";

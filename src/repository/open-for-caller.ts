@@ -1,6 +1,7 @@
 import { checkRepositoryId, type KnownRepository, type RequestedRepository } from "../base/index.ts";
 import type { RequestContext } from "../policy/admission/index.ts";
-import type { OpenOptions, Repositories, RepositoryVersion, RepositoryWrite } from "./repositories.ts";
+import type { OpenOptions, Repositories, RepositoryWrite } from "./repositories.ts";
+import type { RepositoryVersion } from "./repository-version.ts";
 
 interface OpenDeps {
   readonly repositories: () => Repositories;

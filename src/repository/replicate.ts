@@ -2,7 +2,8 @@ import { type ByteString, CodedError } from "../base/index.ts";
 import type { OpenBundle } from "../git/index.ts";
 import { defaultHead, isRefName, oidsByName, type RefUpdate, updatesBetween, zeroOid } from "../refs/index.ts";
 import type { HookFile } from "./custom-hooks/custom-hooks.ts";
-import type { CreateOptions, RepositoryVersion } from "./repositories.ts";
+import type { CreateOptions } from "./repositories.ts";
+import type { RepositoryVersion } from "./repository-version.ts";
 import { type ImportedObjects, importInto, importRefs, type RefTarget } from "./write/import-refs.ts";
 
 /** Moves a repository's refs to `refs`. */

@@ -1,109 +1,16 @@
 import type { ByteString, Caller, QuarantineName, RepositoryName } from "../base/index.ts";
-import type { CatalogCaller, CatalogEntry, CatalogQuery, CatalogToken } from "../catalog/index.ts";
-import type {
-  AdvertiseOptions,
-  CommitGraph,
-  GitObject,
-  GitService,
-  GraphRequest,
-  ObjectDraft,
-  ObjectInfo,
-  ProgramOutput,
-  PushReport,
-  ReadCommand,
-  ReadObjectOptions,
-  UploadPackOptions,
-  VersionView,
-} from "../git/index.ts";
-import type { ObjectFormat, ProtectedBranches, ProtectionChange, RefResult, RefSnapshot } from "../refs/index.ts";
+import type { CatalogCaller, CatalogQuery, CatalogToken } from "../catalog/index.ts";
+import type { PushReport } from "../git/index.ts";
+import type { ObjectFormat, ProtectionChange, RefResult } from "../refs/index.ts";
 import type { CustomHooks, HookFile } from "./custom-hooks/custom-hooks.ts";
 import type { Generations } from "./generations.ts";
 import type { ObjectPools } from "./object-pools.ts";
-import type { RepositoryLayout } from "./repository-layout.ts";
+import type { RepositoryInfo, RepositoryVersion } from "./repository-version.ts";
 import type { Origin, WriteRequest } from "./write/write-request.ts";
-
-/** What a listing shows about a repository. A standalone repository has generation 0. */
-export type RepositoryInfo = CatalogEntry;
 
 /** Selects repositories of one storage. */
 export interface RepositoryQuery extends CatalogQuery {
   readonly storageName: string;
-}
-
-/**
- * One version of a repository, held for one call. Later writes do not change it. Every method that reads objects
- * repairs a damaged local copy and reads once more before it fails.
- */
-export interface RepositoryVersion extends RefSnapshot, AsyncDisposable {
-  /**
-   * How long ago this version was last seen to be the newest, in milliseconds, if the object store is unavailable; else undefined. Only
-   * versions that are opened for reads can be stale.
-   */
-  readonly staleMs?: number | undefined;
-
-  /** The repository's id. Undefined in standalone mode. */
-  readonly repoId?: string;
-
-  readonly protectedBranches: ProtectedBranches;
-
-  info(signal: AbortSignal): Promise<RepositoryInfo>;
-
-  layout(signal: AbortSignal): Promise<RepositoryLayout>;
-
-  /** The text of its `config` file. */
-  config(signal: AbortSignal): Promise<ByteString>;
-
-  /**
-   * Reads the object that a revision names: an object id, a full or short ref name, HEAD, or one of these with `^`, `~n`, `^{}` suffixes.
-   * `options` peel it, or name a path below it. Returns undefined if there is no such object. Errors: `invalid_argument`, `limit_exceeded`
-   * if it has more than 64 MiB, `corrupt`.
-   */
-  readObject(revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<GitObject | undefined>;
-
-  /**
-   * Reads many commits, trees or tags at once. Undefined for a revision that names none, and for very large objects: use `readObject` for those.
-   */
-  readMany(
-    revisions: readonly ByteString[],
-    as: "commit" | "tree" | "tag",
-    signal: AbortSignal,
-  ): Promise<readonly (GitObject | undefined)[]>;
-
-  /** Like `readObject`, but without the content or a size limit. */
-  describeObject(revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<ObjectInfo | undefined>;
-
-  /**
-   * Runs a git command on the version and yields its output. The command ends when the caller stops reading. Errors: `git_failed`,
-   * `limit_exceeded`.
-   */
-  output(command: ReadCommand, signal: AbortSignal): AsyncIterable<Uint8Array>;
-
-  /** The history of some commits in memory. Undefined if only git can walk it. Errors: `git_failed`. */
-  commitGraph(request: GraphRequest, signal: AbortSignal): Promise<CommitGraph | undefined>;
-
-  /** Creates a temporary directory for new objects that belong to no repository yet. */
-  createDraft(): Promise<ObjectDraft>;
-
-  /**
-   * Runs `work` on the version's directories. If it fails because files are damaged, repairs them and runs it once
-   * more.
-   */
-  read<T>(work: (view: VersionView) => Promise<T>, signal: AbortSignal): Promise<T>;
-
-  /** Runs `git fsck`. Resolves with its findings, one per line; "" if there are none. Errors: `git_failed`. */
-  fsck(signal: AbortSignal): Promise<ByteString>;
-
-  /** The ref and capability advertisement. */
-  advertise(service: GitService, gitProtocol: string, options?: Omit<AdvertiseOptions, "fetchFeatures">): Iterable<Uint8Array>;
-
-  /** Serves one stateless request of `git-upload-pack`. */
-  uploadPack(body: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncIterable<Uint8Array>;
-
-  /** Serves a fetch of protocol version 0 or 1 over a connection that stays open, after `advertise`. */
-  negotiatedFetch(stdin: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncIterable<ProgramOutput>;
-
-  /** Serves `git archive --remote`. */
-  uploadArchive(request: Uint8Array, signal: AbortSignal): AsyncIterable<ProgramOutput>;
 }
 
 export interface ReceivePackOptions {
@@ -290,5 +197,5 @@ export interface Repositories {
   openToken(given: readonly string[]): CatalogToken | undefined;
 
   /** Adds to `token` what its caller must see after a change to the repository. Never rejects. */
-  settle(name: RepositoryName, token: CatalogToken, signal: AbortSignal): Promise<void>;
+  awaitCatalogWrite(name: RepositoryName, token: CatalogToken, signal: AbortSignal): Promise<void>;
 }

@@ -2,7 +2,7 @@ import { type ByteString, CodedError, forEachInSlices } from "../base/index.ts";
 import type { Git, HistoryFilter } from "../git/index.ts";
 import { hasRefs, oidsByName, updatesBetween, zeroOid } from "../refs/index.ts";
 import type { ReplicaTarget } from "./replicate.ts";
-import type { RepositoryVersion } from "./repositories.ts";
+import type { RepositoryVersion } from "./repository-version.ts";
 import { importRefs } from "./write/import-refs.ts";
 
 /**

@@ -1,7 +1,6 @@
-import type { Clock } from "../../base/index.ts";
+import { type Clock, Coalescer, neverAborted } from "../../base/index.ts";
 import type { WalEnd } from "../hosts/wal-end.ts";
 import type { Position } from "../position/position.ts";
-import { NextFlight } from "./next-flight.ts";
 
 /** The writes that were acknowledged between two position queries. */
 export class WriteBatch {
@@ -39,7 +38,7 @@ export class WritePositions {
   latest: WriteBatch | undefined;
   readonly #clock: Clock;
   readonly #queryPrimary: () => Promise<WalEnd>;
-  readonly #flight = new NextFlight(() => this.#query());
+  readonly #queries = new Coalescer<Position>();
   /** The batch that the next query covers. */
   #open: WriteBatch | undefined;
   #timer: Disposable | undefined;
@@ -55,7 +54,7 @@ export class WritePositions {
 
   /** The end of the primary's WAL, queried after this call began. */
   current(): Promise<Position> {
-    return this.#flight.run();
+    return this.#queries.run("", neverAborted, () => this.#query());
   }
 
   /** Records an acknowledged write. */

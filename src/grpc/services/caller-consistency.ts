@@ -8,7 +8,7 @@ type Deps = Pick<ServicesDeps, "repositories" | "clock">;
 /** The trailer's key. The request's metadata uses the same key. */
 const key = "gitaly-consistency";
 /** After a change, a call waits at most this long for the index to apply it. The change itself is already durable. */
-const settleMs = 500;
+const catalogWaitMs = 500;
 
 /**
  * The read-your-writes tokens of one call: the caller sends them, sees its own writes through any node, and gets new ones. Applies only to
@@ -30,7 +30,7 @@ export class CallerConsistency {
 
   /** Sets the trailer after the call has changed the repository `name`. */
   async changed(name: RepositoryName): Promise<void> {
-    if (this.#token) await settle(this.#deps, name, this.#token, this.#call.signal);
+    if (this.#token) await awaitCatalogWrite(this.#deps, name, this.#token, this.#call.signal);
     this.setTrailer();
   }
 
@@ -52,11 +52,11 @@ export async function tokenAfterChange(
 ): Promise<string | undefined> {
   const token = deps.repositories().openToken(given);
   if (!token) return undefined;
-  await settle(deps, name, token, signal);
+  await awaitCatalogWrite(deps, name, token, signal);
   return token.token ?? "";
 }
 
-async function settle(deps: Deps, name: RepositoryName, token: CatalogToken, signal: AbortSignal): Promise<void> {
-  using deadline = startDeadline(deps.clock, settleMs, signal);
-  await deps.repositories().settle(name, token, deadline.signal);
+async function awaitCatalogWrite(deps: Deps, name: RepositoryName, token: CatalogToken, signal: AbortSignal): Promise<void> {
+  using deadline = startDeadline(deps.clock, catalogWaitMs, signal);
+  await deps.repositories().awaitCatalogWrite(name, token, deadline.signal);
 }

@@ -13,7 +13,7 @@ export interface RequestContext {
   /** The greatest age of data that the caller accepts; undefined if it sets none. */
   readonly maxStalenessMs: number | undefined;
   /** Reports the version that the request reads, for the audit log and to mark a stale response. */
-  readonly onOpen: (version: { readonly repoId?: string; readonly staleMs?: number | undefined }) => void;
+  readonly onOpen: (version: { readonly repoId?: string | undefined; readonly staleMs?: number | undefined }) => void;
   /** Reports that the opened repository is not the one that the caller's token is for. */
   readonly onDenied: (error: unknown) => void;
 }

@@ -1,6 +1,7 @@
 import { CodedError } from "../../base/index.ts";
 import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import type { Repair } from "../repository-version.ts";
 
 interface CacheRepairDeps {
   readonly cache: Pick<RepositoryCache, "reportDamage">;
@@ -13,7 +14,7 @@ const maxComparedBytes = 256 * 1024 ** 2;
  * Finds out whether git failed because cached files are damaged, and has the cache replace them. The cache limits how
  * often it checks a file.
  */
-export class CacheRepair {
+export class CacheRepair implements Repair {
   readonly #pin: VersionPin;
   readonly #deps: CacheRepairDeps;
 

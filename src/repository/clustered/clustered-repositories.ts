@@ -30,11 +30,10 @@ import type {
   OpenOptions,
   Repositories,
   RepositoryCheck,
-  RepositoryInfo,
-  RepositoryVersion,
   RepositoryWrite,
   StorageStatus,
 } from "../repositories.ts";
+import type { RepositoryInfo, RepositoryVersion } from "../repository-version.ts";
 import { acquireToPush } from "./acquire-to-push.ts";
 import { Attachments } from "./attachments.ts";
 import { catalogEntry } from "./catalog-entry.ts";
@@ -310,9 +309,9 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     return this.#deps.catalog.openToken(given);
   }
 
-  async settle({ relativePath }: RepositoryName, token: CatalogToken, signal: AbortSignal): Promise<void> {
+  async awaitCatalogWrite({ relativePath }: RepositoryName, token: CatalogToken, signal: AbortSignal): Promise<void> {
     await this.#catalogUpdates.ended(relativePath, signal);
-    await this.#deps.catalog.settle(relativePath, token, signal);
+    await this.#deps.catalog.awaitCatalogWrite(relativePath, token, signal);
   }
 
   /** Call this with each lease record that this node writes, so that the catalog has the number of the newest generation. */

@@ -2,8 +2,8 @@ import { neverAborted } from "../../base/index.ts";
 import type { RefUpdate } from "../../refs/index.ts";
 import type { DiskRepository } from "./disk-repository.ts";
 import { moveTarget } from "./move-target.ts";
-import { merge } from "./push-settlement.ts";
 import { RefMove, type RefMoveDeps, type RefMoveTarget } from "./ref-move.ts";
+import { merge } from "./ref-updater.ts";
 
 /** Completes an atomic push that a crash has interrupted, if some of its refs have moved. */
 export async function finishAtomicPush(

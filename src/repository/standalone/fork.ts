@@ -2,7 +2,8 @@ import { CodedError } from "../../base/index.ts";
 import type { Git } from "../../git/index.ts";
 import { defaultHead, initialHead } from "../../refs/index.ts";
 import { creationsOf, forkedRefs } from "../forked-refs.ts";
-import type { ForkOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
+import type { ForkOptions, RepositoryWrite } from "../repositories.ts";
+import type { RepositoryVersion } from "../repository-version.ts";
 import type { StandaloneDraftOptions } from "./standalone-draft.ts";
 
 /** Copies the branches and tags of a repository, with their history, into a draft and commits that. */

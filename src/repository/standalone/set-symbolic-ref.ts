@@ -3,13 +3,13 @@ import { planSymbolicRef, zeroOid } from "../../refs/index.ts";
 import type { DiskView } from "./disk-repository.ts";
 import { writeHead } from "./head-file.ts";
 import { protectedBranchesOf } from "./protection-config.ts";
-import type { PushSettlementTarget } from "./push-settlement.ts";
 import { RefMove, type RefMoveDeps } from "./ref-move.ts";
+import type { RefUpdaterTarget } from "./ref-updater.ts";
 import { writeSymbolicRef } from "./symbolic-ref-file.ts";
 
 /** Lets the symbolic ref `ref` lead to `target`; without one, removes it. Errors: those of `planSymbolicRef`; `conflict`. */
 export async function setSymbolicRef(
-  moveTarget: PushSettlementTarget,
+  moveTarget: RefUpdaterTarget,
   { ref, target }: { readonly ref: ByteString; readonly target: ByteString | undefined },
   deps: RefMoveDeps,
   signal: AbortSignal,

@@ -26,12 +26,11 @@ import type {
   OpenOptions,
   Repositories,
   RepositoryCheck,
-  RepositoryInfo,
   RepositoryQuery,
-  RepositoryVersion,
   RepositoryWrite,
   StorageStatus,
 } from "../repositories.ts";
+import type { RepositoryInfo, RepositoryVersion } from "../repository-version.ts";
 import { ConfigReader } from "./config-reader.ts";
 import type { DiskAccess } from "./disk-access.ts";
 import { diskCustomHooks } from "./disk-custom-hooks.ts";
@@ -232,11 +231,11 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   async setSymbolicRef(name: RepositoryName, ref: ByteString, target: ByteString | undefined, signal: AbortSignal): Promise<void> {
     const { storage, repository } = await this.#find(name);
     storage.checkWriteable();
-    const settlementTarget = {
+    const updaterTarget = {
       ...(await moveTarget(await this.#readView(storage, repository, signal), name.relativePath, storage.journalDir)),
       repository,
     };
-    const change = () => setSymbolicRef(settlementTarget, { ref, target }, this.#deps, signal);
+    const change = () => setSymbolicRef(updaterTarget, { ref, target }, this.#deps, signal);
     await this.#writing(name, () => this.#moving.run(repository.gitDir, change, signal));
   }
 
@@ -298,7 +297,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     return undefined;
   }
 
-  async settle(): Promise<void> {}
+  async awaitCatalogWrite(): Promise<void> {}
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#stop.abort(new CodedError("cancelled", "the node is stopping"));

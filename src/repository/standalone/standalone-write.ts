@@ -2,7 +2,8 @@ import { mkdir, rm } from "node:fs/promises";
 import type { Caller } from "../../base/index.ts";
 import type { PushHooks } from "../../hooks/index.ts";
 import { atomicFailure, checkSameTargets, followSymbolicRefs, isZeroOid, type RefResult, type RefUpdate } from "../../refs/index.ts";
-import type { RepositoryVersion, RepositoryWrite } from "../repositories.ts";
+import type { RepositoryWrite } from "../repositories.ts";
+import type { RepositoryVersion } from "../repository-version.ts";
 import { PipelineWrite } from "../write/pipeline-write.ts";
 import { type Origin, originRules, type WriteRequest } from "../write/write-request.ts";
 import { writeFailure } from "./disk-error.ts";
@@ -10,8 +11,8 @@ import type { DiskRepository, DiskView } from "./disk-repository.ts";
 import { writeHead } from "./head-file.ts";
 import type { KeyedMutex } from "./keyed-mutex.ts";
 import { type PushPolicyDeps, policyRejections } from "./push-policy.ts";
-import { merge, PushSettlement } from "./push-settlement.ts";
 import { RefMove, type RefMoveDeps, type RefMoveTarget } from "./ref-move.ts";
+import { merge, RefUpdater } from "./ref-updater.ts";
 
 export interface StandaloneWriteDeps extends RefMoveDeps, PushPolicyDeps {
   readonly pushHooks: PushHooks;
@@ -112,7 +113,7 @@ export class StandaloneWrite extends PipelineWrite implements RepositoryWrite {
     if (deletesHead && view.namedByHead !== view.head) await writeHead(target, view.head, this.#deps, signal);
     // From here on the push is completed even if the client disconnects.
     await using move = await RefMove.begin(target, { updates: first.live, atomic: push.atomic, pack: push.pack }, this.#deps);
-    const results = await new PushSettlement(target, push, move, this.#deps).run(view);
+    const results = await new RefUpdater(target, push, move, this.#deps).run(view);
     return push.commands.map((update) => results.get(update) ?? { ref: update.ref, status: "unknown", reason: "git died" });
   }
 }

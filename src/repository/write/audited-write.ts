@@ -1,7 +1,8 @@
 import { type PushReport, reportOf } from "../../git/index.ts";
 import type { AuditEvent, AuditLog } from "../../policy/audit/index.ts";
 import { isZeroOid, type RefResult, type RefUpdate } from "../../refs/index.ts";
-import type { ReceivePackOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
+import type { ReceivePackOptions, RepositoryWrite } from "../repositories.ts";
+import type { RepositoryVersion } from "../repository-version.ts";
 import type { Origin, WriteRequest } from "./write-request.ts";
 
 /** A write whose result is in the audit log. */

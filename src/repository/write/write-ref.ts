@@ -1,7 +1,8 @@
 import { type ByteString, type Caller, CodedError, type RepositoryName } from "../../base/index.ts";
 import { isZeroOid, type RefUpdate, zeroOid } from "../../refs/index.ts";
 import { checkHistory } from "../check-history.ts";
-import type { Repositories, RepositoryVersion } from "../repositories.ts";
+import type { Repositories } from "../repositories.ts";
+import type { RepositoryVersion } from "../repository-version.ts";
 import { checkMoved, checkNewName } from "./ref-refused.ts";
 
 /** A new value for one ref, outside a push. Revisions of zeros stand for "no ref". */

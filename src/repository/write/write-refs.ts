@@ -2,7 +2,8 @@ import { type ByteString, type Caller, forEachInSlices, type RepositoryName } fr
 import { isZeroOid, type RefUpdate, zeroOid } from "../../refs/index.ts";
 import { checkHistory } from "../check-history.ts";
 import { isObjectPool } from "../object-pools.ts";
-import type { Repositories, RepositoryVersion } from "../repositories.ts";
+import type { Repositories } from "../repositories.ts";
+import type { RepositoryVersion } from "../repository-version.ts";
 import { checkMoved, checkNewName, RefRefused } from "./ref-refused.ts";
 
 /** A ref with the value that it is to have. An id of zeros stands for "no ref". */

@@ -278,7 +278,7 @@ test("a database that stops answering fails reads in time, turns health bad, and
 
   front.swallow();
   catalog.record(entry({ generation: 2 }));
-  await catalog.settle("a.git", catalog.openToken([]) as CatalogToken, neverAborted);
+  await catalog.awaitCatalogWrite("a.git", catalog.openToken([]) as CatalogToken, neverAborted);
   expect(catalog.health.ok).toBe(false);
   front.pass();
   await catalog.flush(neverAborted);

@@ -386,7 +386,7 @@ export class ServicesFixture {
       list: async () => [],
       ...{ expired: async () => [], recentlyUsed: async () => [], noteUses: async () => {} },
       openToken: () => undefined,
-      settle: async () => {},
+      awaitCatalogWrite: async () => {},
       placementOf: () => defaultPlacement,
       noteHeat: async () => {},
       flush: async () => {},

@@ -66,7 +66,7 @@ async function formPage(
 }
 
 /** How long to wait for the catalog to list the new repository. Enough unless the database is slow. */
-const settleMs = 500;
+const catalogWaitMs = 500;
 
 /** Creates the repository that the form names, and shows how to use it. */
 export async function createPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebResponse> {
@@ -87,7 +87,8 @@ export async function createPage(request: WebRequest, _rest: string, deps: Pages
     return await formPage(request, { storageName: name.storageName, path, problem }, deps.random, 409);
   }
   const token = repositories.openToken([]);
-  if (token) await withTimeLimit(deps, settleMs, (deadlineSignal) => repositories.settle(name, token, deadlineSignal), signal);
+  if (token)
+    await withTimeLimit(deps, catalogWaitMs, (deadlineSignal) => repositories.awaitCatalogWrite(name, token, deadlineSignal), signal);
   const repository = linkedRepository(name, request, deps);
   return await documentResponse(
     { title: `${path} · gitaly`, status: 201, repository },

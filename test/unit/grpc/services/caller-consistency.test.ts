@@ -16,7 +16,7 @@ function scene(consistency: readonly string[] | undefined, { opens = true, settl
       asked.push(given);
       return opens ? token : undefined;
     },
-    settle: async (path, into, signal) => {
+    awaitCatalogWrite: async (path, into, signal) => {
       asked.push(path, into === token);
       if (!settles) await new Promise<void>((resolve) => signal.addEventListener("abort", () => resolve()));
     },

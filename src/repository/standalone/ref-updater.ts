@@ -6,6 +6,7 @@ import {
   isZeroOid,
   mergeUpdates,
   RefOverlay,
+  type RefProblem,
   type RefResult,
   type RefSnapshot,
   type RefUpdate,
@@ -15,11 +16,20 @@ import {
 } from "../../refs/index.ts";
 import { originRules, type WriteRequest } from "../write/write-request.ts";
 import type { DiskRepository } from "./disk-repository.ts";
-import { gitRejection } from "./git-rejection.ts";
 import { isHeadChosen, writeHead } from "./head-file.ts";
 import type { RefMove, RefMoveDeps, RefMoveFailure, RefMoveTarget } from "./ref-move.ts";
 
-export interface PushSettlementTarget extends RefMoveTarget {
+const patterns: readonly (readonly [RefProblem, RegExp])[] = [
+  ["exists", /reference already exists/],
+  ["locked", /\.lock exists|\.lock': File exists/],
+  ["elsewhere", /is at [0-9a-f]+ but expected|unable to resolve reference/],
+  ["name conflict", /exists; cannot create|at the same time/],
+  ["bad name", /bad name|invalid ref format/],
+  ["no commit", /non-commit object/],
+  ["missing object", /nonexistent object/],
+];
+
+export interface RefUpdaterTarget extends RefMoveTarget {
   readonly repository: DiskRepository;
 }
 
@@ -30,8 +40,8 @@ const branches = "refs/heads/";
 const unchosenHeads: readonly ByteString[] = [defaultHead, "refs/heads/master"];
 
 /** Moves the refs of one push and finds the result of each update. An atomic push moves all refs or none. */
-export class PushSettlement {
-  readonly #target: PushSettlementTarget;
+export class RefUpdater {
+  readonly #target: RefUpdaterTarget;
   readonly #push: WriteRequest;
   readonly #move: RefMove;
   readonly #deps: RefMoveDeps;
@@ -39,7 +49,7 @@ export class PushSettlement {
   /** Whether this push decides on HEAD. */
   #choosesHead = false;
 
-  constructor(target: PushSettlementTarget, push: WriteRequest, move: RefMove, deps: RefMoveDeps) {
+  constructor(target: RefUpdaterTarget, push: WriteRequest, move: RefMove, deps: RefMoveDeps) {
     this.#target = target;
     this.#push = push;
     this.#move = move;
@@ -48,12 +58,12 @@ export class PushSettlement {
 
   /** `view` is the current state. An update without a result may or may not have been made. */
   async run(view: RefSnapshot): Promise<ReadonlyMap<RefUpdate, RefResult>> {
-    await this.#settle(view);
+    await this.#update(view);
     if (this.#choosesHead) await this.#correctHead();
     return this.#results;
   }
 
-  async #settle(view: RefSnapshot): Promise<void> {
+  async #update(view: RefSnapshot): Promise<void> {
     const { commands, atomic } = this.#push;
     let newest = view;
     let failure: RefMoveFailure | undefined;
@@ -169,4 +179,9 @@ function viewOf(updates: readonly RefUpdate[]): RefView {
     get: (name) => made.find((entry) => entry.name === name),
     withPrefix: (prefix, from = prefix) => made.filter(({ name }) => name.startsWith(prefix) && name >= from),
   };
+}
+
+/** Classifies a message of `git update-ref`, which reports failures only as text. */
+function gitRejection(reason: string): Rejection {
+  return { problem: patterns.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other", reason };
 }
