@@ -92,9 +92,8 @@ export class Commands {
   }
 
   /** Pushes a commit that a clone has made. */
-  pushFrom(clone: string, oid: string): Command {
+  pushFrom(clone: string, oid: string, target = this.#dice.pick([main, ...namesIn("p")])): Command {
     const dice = this.#dice;
-    const target = dice.pick([main, ...namesIn("p")]);
     const refspecs = [`${dice.pick(["", "+"])}${oid}:${target}`, ...dice.maybe(`+${oid}:refs/heads/${clone}`)];
     return { cwd: clone, args: ["push", "--porcelain", ...dice.maybe("--atomic"), "URL", ...refspecs] };
   }

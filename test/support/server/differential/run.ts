@@ -124,14 +124,14 @@ export async function compareWithHttpBackend(
   const node = await Side.open(await create(format), join(root.path, "node-clients"));
   const both = new Comparison(node, await Side.open(`${backend.url}/peer.git`, join(root.path, "peer-clients")), peerDir, commands);
 
-  const commitAndPush = async (clone: string) => {
+  const commitAndPush = async (clone: string, target?: string) => {
     const { code, lines } = await both.run({ cwd: clone, args: ["commit-tree", "-m", clone, "-p", "HEAD", "HEAD^{tree}"] });
-    if (code === 0) await both.push(commands.pushFrom(clone, lines.join("")));
+    if (code === 0) await both.push(commands.pushFrom(clone, lines.join(""), target));
   };
   try {
     await both.push(commands.firstPush());
     await both.run({ cwd: ".", args: ["clone", "--bare", "--depth=1", "--branch=foreign", `file://${source.dir}`, "foreign"] });
-    await commitAndPush("foreign");
+    await commitAndPush("foreign", "refs/heads/p/a");
     const clones: string[] = [];
     for (let round = 0; round < rounds; round++) {
       await both.round(commands.round());

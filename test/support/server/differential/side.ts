@@ -1,10 +1,7 @@
 import { mkdir, readFile } from "node:fs/promises";
-import { request as httpRequest } from "node:http";
 import { join } from "node:path";
-import { buffer } from "node:stream/consumers";
-import { deferred } from "../../base/deferred.ts";
+import { type HeldPush, holdPush } from "../../git/held-push.ts";
 import { runGit } from "../../git/stock-git.ts";
-import { listenHttp } from "../../http/stub-http.ts";
 import { parseRefs, type Refs } from "../model/plain-repository.ts";
 import { dateOf, gitIn } from "./source.ts";
 
@@ -20,11 +17,6 @@ export interface Result {
   readonly lines: readonly string[];
   /** Shown with a difference, but not compared. */
   readonly stderr: string;
-}
-
-/** A push whose client has seen the refs and sent its request, or has ended without one. The server has not seen the request. */
-interface HeldPush {
-  release(): Promise<Result>;
 }
 
 const env = { GIT_AUTHOR_DATE: dateOf(10_000), GIT_COMMITTER_DATE: dateOf(10_000) };
@@ -51,31 +43,8 @@ export class Side {
     return { code, lines: stdout.split("\n").filter((line) => line !== "" && !line.startsWith("To ")), stderr };
   }
 
-  /** Runs a push through a proxy that holds its request back. */
-  async hold(push: Command): Promise<HeldPush> {
-    const [arrived, released] = [deferred<void>(), deferred<void>()];
-    const { origin, pathname } = new URL(this.#url);
-    const proxy = await listenHttp(async (request, response) => {
-      const { url = "", method, headers } = request;
-      const body = await buffer(request);
-      if (url.endsWith("/git-receive-pack")) {
-        arrived.resolve();
-        await released.promise;
-      }
-      httpRequest(origin + url, { method, headers, agent: false }, (reply) =>
-        reply.pipe(response.writeHead(reply.statusCode ?? 500, reply.headers)),
-      )
-        .on("error", () => response.destroy())
-        .end(body);
-    });
-    const result = this.run(push, proxy.url + pathname).finally(() => proxy[Symbol.asyncDispose]());
-    await Promise.race([arrived.promise, result]);
-    return {
-      release: () => {
-        released.resolve();
-        return result;
-      },
-    };
+  hold(push: Command): Promise<HeldPush<Result>> {
+    return holdPush(this.#url, (url) => this.run(push, url));
   }
 
   /** The server's refs, from the advertisement that a client gets. */
