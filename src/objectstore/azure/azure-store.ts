@@ -1,7 +1,7 @@
 import type { Readable } from "node:stream";
 import type { BlobItem, BlobPrefix, BlobServiceClient, BlockBlobClient, ContainerClient, RestError } from "@azure/storage-blob";
 import type { Clock, Random } from "../../base/index.ts";
-import { invalidResponse, unknownOutcome } from "../common/bucket-failure.ts";
+import { failedCreate, invalidResponse } from "../common/bucket-failure.ts";
 import { getByOpening, toObjectStream, withoutPrefix } from "../common/bucket-reads.ts";
 import { withFileBody } from "../common/file-body.ts";
 import { importPeer } from "../common/import-peer.ts";
@@ -107,7 +107,7 @@ class AzureStore implements StoreDriver {
     } catch (error) {
       const failure = azureFailure(error, this.#clock);
       const isOccupied = failure.code === "BlobAlreadyExists" || failure.code === "ConditionNotMet";
-      return isOccupied ? { outcome: "occupied" } : unknownOutcome(failure, signal);
+      return isOccupied ? { outcome: "occupied" } : failedCreate(error, failure, key, signal);
     }
   }
 

@@ -39,6 +39,15 @@ export const unknownCaCodes: readonly string[] = [
   "UNABLE_TO_VERIFY_LEAF_SIGNATURE",
 ];
 
+/** A refused connection, or a certificate that fails verification. */
+const unsentCode = /^(?:ECONNREFUSED|ERR_TLS_CERT_ALTNAME_INVALID|CERT_[A-Z_]+)$/;
+/** Codes such as ETIMEDOUT and ECONNRESET also occur after a request was sent. Only the message tells: Azure's SDK drops `syscall`. */
+const unsentMessages = [
+  /^(?:connect|getaddrinfo|write EPROTO) /,
+  /before secure TLS connection was established/,
+  /did not establish a connection/,
+];
+
 const noTls = "the TLS handshake with the object store failed; if it has no TLS, use plain HTTP in its URL";
 const unresolved =
   "the host name of the object store or its proxy does not resolve; check the endpoint, the region and the proxy variables";
@@ -85,9 +94,10 @@ export function bucketError(failure: BucketFailure, op: string, key: string): Co
   return new CodedError("store_unavailable", message, fields, { retryAfterMs: pauseMs || defaultPauseMs });
 }
 
-/** The result of a create-only write that failed without finding an object. */
-export function unknownOutcome(failure: BucketFailure, signal: AbortSignal): CreateResult {
+/** The result of a create-only write that failed without finding an object. Errors: `store_unavailable` if the request was never sent. */
+export function failedCreate(error: unknown, failure: BucketFailure, key: string, signal: AbortSignal): CreateResult {
   if (signal.aborted) return { outcome: "unknown", detail: "timed out", refused: false };
+  if (isUnsent(error, failure)) throw bucketError(failure, "create", key);
   const pauseMs = overloadPauseMs(failure);
   const advice = adviceFor(failure);
   return {
@@ -101,6 +111,13 @@ export function unknownOutcome(failure: BucketFailure, signal: AbortSignal): Cre
 /** The error for a successful response that lacks something or contradicts the request. */
 export function invalidResponse(op: string, key: string): CodedError {
   return new CodedError("store_unavailable", "the object store's response is invalid", { op, key, transient: true });
+}
+
+function isUnsent(error: unknown, { status, code, isUnauthenticated }: BucketFailure): boolean {
+  if (status !== undefined) return false;
+  // Node reports the failures of all addresses of a host as one `AggregateError`.
+  if (isUnauthenticated || error instanceof AggregateError || unknownCaCodes.includes(code) || unsentCode.test(code)) return true;
+  return error instanceof Error && unsentMessages.some((pattern) => pattern.test(error.message));
 }
 
 function adviceFor({ status, code, advice }: BucketFailure): string | undefined {

@@ -155,7 +155,7 @@ export interface ObjectStore extends AsyncDisposable {
 
   /**
    * Writes an object only if the key has none, atomically: of all calls for one key, from any process, at most one is ever applied.
-   * Makes one attempt. Resolves `unknown` if the outcome is not certain, also if the signal aborts after the request was sent. A rejection
+   * Sends at most one request. Resolves `unknown` if the outcome is not certain, also if the signal aborts after the request was sent. A rejection
    * means that nothing was applied and nothing will be.
    */
   createIfAbsent(key: string, body: Uint8Array, signal: AbortSignal): Promise<CreateResult>;

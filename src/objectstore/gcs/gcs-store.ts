@@ -1,7 +1,7 @@
 import type { Agent } from "node:http";
 import * as z from "zod";
 import type { Clock } from "../../base/index.ts";
-import { invalidResponse, unknownOutcome } from "../common/bucket-failure.ts";
+import { failedCreate, invalidResponse } from "../common/bucket-failure.ts";
 import { getByOpening, isWholeObject, toObjectStream, withoutPrefix } from "../common/bucket-reads.ts";
 import { importPeer } from "../common/import-peer.ts";
 import {
@@ -114,7 +114,7 @@ class GcsStore implements StoreDriver {
       return { outcome: "created" };
     } catch (error) {
       const failure = gcsFailure(error);
-      return failure.status === 412 ? { outcome: "occupied" } : unknownOutcome(failure, signal);
+      return failure.status === 412 ? { outcome: "occupied" } : failedCreate(error, failure, key, signal);
     }
   }
 

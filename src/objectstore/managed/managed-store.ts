@@ -132,14 +132,17 @@ export class ManagedStore implements ObjectStore {
   async createIfAbsent(key: string, body: Uint8Array, signal: AbortSignal): Promise<CreateResult> {
     let sent = false;
     try {
-      return await this.#requests.once(this.#smallRequest("create", key), signal, async (limited) => {
+      return await this.#requests.retry(this.#smallRequest("create", key), signal, (limited) => {
         sent = true;
-        return await this.#driver.createIfAbsent(key, body, limited);
+        return this.#driver.createIfAbsent(key, body, limited).catch((error: unknown) => {
+          // The driver rejects only if nothing was applied, so a retry is safe.
+          sent = limited.aborted;
+          throw error;
+        });
       });
     } catch (error) {
-      // The driver rejects only if nothing was applied. After a deadline or an abort, the write may have been applied.
-      const expired = signal.aborted || CodedError.is(error, "deadline_exceeded");
-      if (!sent || !expired) throw error;
+      // After a deadline or an abort, the write may have been applied.
+      if (!sent) throw error;
       return { outcome: "unknown", detail: "timed out", refused: false };
     }
   }

@@ -110,13 +110,6 @@ export class Requests implements AsyncDisposable {
     if (this.#isUnreachable) this.#setLastError("");
   }
 
-  /** Makes one attempt. */
-  async once<T>(kind: RequestKind, signal: AbortSignal, send: Send<T>): Promise<T> {
-    const { result, permit } = await this.#attempt(kind, undefined, signal, send);
-    permit[Symbol.dispose]();
-    return result;
-  }
-
   /** Retries a request until it succeeds or fails permanently. */
   async retry<T>(kind: RequestKind, signal: AbortSignal, send: Send<T>): Promise<T> {
     const { result, permit } = await this.hold(kind, signal, send);

@@ -2,7 +2,7 @@ import { backoffMs, CodedError, type Random, withJitter } from "../../base/index
 
 /** When failed requests are retried. */
 export interface RetryOptions {
-  /** Maximum attempts of a retryable request; create-only writes are never retried. Default 4. */
+  /** Maximum attempts of a retryable request; a create-only write is retried only if it was not sent. Default 4. */
   readonly maxAttempts: number;
   /** Initial backoff between attempts, in milliseconds; it doubles, with jitter. Default 100. */
   readonly retryDelayMs: number;

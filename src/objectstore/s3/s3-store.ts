@@ -1,7 +1,7 @@
 import type { S3Client } from "@aws-sdk/client-s3";
 import { type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { unknownOutcome } from "../common/bucket-failure.ts";
+import { failedCreate } from "../common/bucket-failure.ts";
 import { getByOpening, isWholeObject, toObjectStream, withoutPrefix } from "../common/bucket-reads.ts";
 import { type FileSlice, withFileBody } from "../common/file-body.ts";
 import {
@@ -127,7 +127,7 @@ export class S3Store implements StoreDriver {
       await this.#requests.put(key, body, { ...(await this.#uploadHeaders(body, signal)), "if-none-match": "*" }, signal);
       return { outcome: "created" };
     } catch (error) {
-      return isOccupied(error) ? { outcome: "occupied" } : unknownOutcome(s3BucketFailure(error, "put"), signal);
+      return isOccupied(error) ? { outcome: "occupied" } : failedCreate(error, s3BucketFailure(error, "put"), key, signal);
     }
   }
 

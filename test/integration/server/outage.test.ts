@@ -70,6 +70,8 @@ async function setUp(onOutage: "fail" | "stale") {
       return fault;
     },
   });
+  let closing: PromiseLike<void> | undefined;
+  const closeStore = () => (closing ??= front[Symbol.asyncDispose]());
   const clock = new OutageClock();
   const nodes = await ServerFixture.open();
   const env = { GITALY_OBJECT_STORAGE_URL: front.url, GITALY_OBJECT_STORAGE_ON_OUTAGE: onOutage };
@@ -105,6 +107,8 @@ async function setUp(onOutage: "fail" | "stale") {
       fault = "reset";
       clock.skip(5000);
     },
+    /** From now on the store refuses connections. */
+    closeStore,
     endOutage: () => {
       fault = undefined;
     },
@@ -119,7 +123,7 @@ async function setUp(onOutage: "fail" | "stale") {
     [Symbol.asyncDispose]: async () => {
       await client[Symbol.asyncDispose]();
       await nodes[Symbol.asyncDispose]();
-      await front[Symbol.asyncDispose]();
+      await closeStore();
     },
   };
 }
@@ -185,6 +189,13 @@ test.each([
   expect(await node.clone("leased")).toMatchObject({ code: 0 });
   node.beginOutage();
   expect(await node.advertisement("git-upload-pack")).toMatchObject(afterTerm);
+});
+
+test("a push under the read lease is rejected if the store refuses connections", async () => {
+  await using node = await setUp("fail");
+  await node.beginLeasedOutage();
+  await node.closeStore();
+  expect(await node.pushBranch()).toMatchObject({ code: 1, stderr: expect.stringMatching(/\[remote rejected\].*refuses connections/) });
 });
 
 test("a push that begins under the read lease during an outage ends with an unknown outcome, and can be repeated", async () => {

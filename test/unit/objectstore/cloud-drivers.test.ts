@@ -197,8 +197,7 @@ describe("Google's credentials", () => {
     vi.stubEnv("METADATA_SERVER_DETECTION", "none").stubEnv("GOOGLE_APPLICATION_CREDENTIALS", "/nonexistent");
     await using server = await listenHttp(failing(500, "InternalError"));
     await using store = await openGcsStore(parseGcsUrl(new URL(`gs://bucket?endpoint=${server.url}`)), deps);
-    const detail = expect.stringContaining("GOOGLE_APPLICATION_CREDENTIALS");
-    expect(await store.createIfAbsent("a", body, neverAborted)).toEqual({ outcome: "unknown", refused: false, detail });
+    await expect(store.createIfAbsent("a", body, neverAborted)).rejects.toThrow("GOOGLE_APPLICATION_CREDENTIALS");
   });
 });
 

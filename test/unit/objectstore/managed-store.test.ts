@@ -215,6 +215,26 @@ test("a create-only write that was certainly not applied is an error", async () 
   await expect(setUp(driver).store.createIfAbsent("a", Buffer.from("x"), neverAborted)).rejects.toMatchObject({ code: "limit_exceeded" });
 });
 
+test("a create-only write that was not sent is retried, and is unknown only if an attempt may have been applied", async () => {
+  const create = (unsent: number, last: ObjectStore["createIfAbsent"]) => {
+    const driver = new MemoryObjectStore();
+    let calls = 0;
+    driver.createIfAbsent = async (...request) => {
+      if (++calls > unsent) return await last(...request);
+      throw new CodedError("store_unavailable", "no connection", { transient: true });
+    };
+    const { store, expire } = setUp(driver);
+    return { result: store.createIfAbsent("a", Buffer.from("x"), neverAborted), expire };
+  };
+  const created = async () => ({ outcome: "created" }) as const;
+  expect(await create(3, created).result).toEqual({ outcome: "created" });
+  await expect(create(4, created).result).rejects.toThrow("no connection");
+  const hanging = create(1, () => never);
+  await settle();
+  hanging.expire();
+  expect(await hanging.result).toMatchObject({ outcome: "unknown" });
+});
+
 test("a read without an answer fails after its attempts, or when its caller aborts it", async () => {
   const driver = new MemoryObjectStore({ intercept: async () => await never });
   const { store, expire } = setUp(driver, { maxAttempts: 2 });
