@@ -112,8 +112,8 @@ function problemWith(
 
 /** Git shows no text beside an error status once it has the refs, so messages that say what to do go into a 200 response. */
 function sendGitError(service: GitService, { status, code, message, headers }: HttpError, exchange: Exchange): void {
-  const isDamage = code === "corrupt" || code === "artifact_missing";
-  if (((code === "limit_exceeded" && status !== 503) || isDamage) && exchange.principal) {
+  const needsExplaining = code === "corrupt" || code === "artifact_missing" || code === "outcome_unknown";
+  if (((code === "limit_exceeded" && status !== 503) || needsExplaining) && exchange.principal) {
     exchange.errorStatus = status;
     exchange.response.writeHead(200, { ...exchange.headers, ...headers, "Content-Type": `application/x-${service}-result` });
     exchange.response.end(refusal(service, message));

@@ -56,6 +56,8 @@ export function httpError(thrown: unknown, path: string, storageName?: string, p
     const explained = isMethodLimit ? `too many requests like this one (${message}); try again in a moment` : message;
     return { status: busy ? 429 : 503, code, message: explained, headers: retryAfter(error.retryAfterMs) };
   }
+  // No Retry-After: the client must check before it repeats the write.
+  if (code === "outcome_unknown") return { status: 503, code, message, headers: {} };
   const status = statusOf[code];
   if (status === undefined) return { status: 500, code, message: "internal error", headers: {} };
   return { status, code, message, headers: status === 503 ? retryAfter(error.retryAfterMs ?? 1000) : {} };

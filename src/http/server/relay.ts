@@ -37,6 +37,10 @@ export interface RelayedRequest {
 /** An owner that does not accept a request within this time is skipped. A busy one may take several hundred milliseconds. */
 const acceptTimeoutMs = 3000;
 
+const lost = "the connection to the serving node was lost";
+/** The requests with a body that change nothing. */
+const readWithBody = /^(?:git-upload-pack|info\/lfs\/\w+\/(?:batch|verify))(?:\?|$)/;
+
 /** Only these request headers are relayed. */
 const requestHeaders = ["Accept", "Git-Protocol", "Gitaly-Consistency", "If-None-Match", "If-Range", "Range", "User-Agent"];
 const bodyHeaders = ["Content-Type", "Content-Length", "Content-Encoding", "Upload-Offset"];
@@ -65,7 +69,7 @@ export class Relay implements Disposable {
 
   /**
    * Relays the request to the first of `owners` that accepts it. False if none does: then nothing was sent or read, and this node has to
-   * serve the request. Errors: `node_unavailable` if the owner is lost before it responds.
+   * serve the request. Errors, if the owner is lost before it responds: `node_unavailable` for a read, else `outcome_unknown`.
    */
   async forward(relayed: RelayedRequest, owners: readonly Owner[], exchange: Exchange): Promise<boolean> {
     using permit = this.#permits.tryAcquire();
@@ -118,8 +122,8 @@ export class Relay implements Disposable {
       if (signal.aborted || response.headersSent) throw cause;
       // A request without a body can safely be retried on another node.
       if (!hasBody) return "not_taken";
-      const message = "the connection to the serving node was lost; after a push, fetch to see whether it was applied";
-      throw new CodedError("node_unavailable", message, {}, { cause });
+      if (readWithBody.test(tail)) throw new CodedError("node_unavailable", `${lost}; try again`, {}, { cause });
+      throw new CodedError("outcome_unknown", `outcome unknown: ${lost}; check whether the write was applied`, {}, { cause });
     } finally {
       request.unpipe(call.request);
       // No-op if both sides have finished: the connection is reused then.

@@ -4,6 +4,7 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, test, vi } from "vitest";
 import { CodedError, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { createApi } from "../../../src/http/api/index.ts";
 import type { GatewayDeps } from "../../../src/http/server/index.ts";
 import type { LfsService, NodeLinks } from "../../../src/lfs/index.ts";
 import { type ClientTls, NodeTls } from "../../../src/network/index.ts";
@@ -127,9 +128,36 @@ test("an owner that dies costs a fetch of refs nothing, and a push an error that
   await using near = await entry([dying.url]);
   expect(await ask(near.port, refs, { headers: { authorization } })).toMatchObject({ status: 200, headers: { "gitaly-node": "entry" } });
   expect(await ask(near.port, "/a/git-receive-pack", { headers: pack, body: "x" })).toMatchObject({
-    status: 503,
-    body: "the connection to the serving node was lost; after a push, fetch to see whether it was applied\n",
+    status: 200,
+    body: expect.stringContaining("\x03outcome unknown: the connection to the serving node was lost"),
   });
+});
+
+test.each([
+  ["POST", "-/api/commits", "write"],
+  ["PATCH", "-/api/branches/git-upload-pack", "write"],
+  ["DELETE", "-/api/tags/v1", "write"],
+  ["POST", "info/lfs/locks", "write"],
+  ["POST", "info/lfs/locks/1/unlock", "write"],
+  ["PUT", `info/lfs/uploads/${"a".repeat(64)}/2`, "write"],
+  ["POST", "info/lfs/objects/batch", "read"],
+  ["POST", "info/lfs/objects/verify", "read"],
+  ["POST", "info/lfs/locks/verify", "read"],
+  ["POST", "git-upload-pack", "read"],
+])("if the owner dies during %s %s, the client is told to retry only a read", async (method, tail, kind) => {
+  await using dying = await listenHttp((request) => request.socket.destroy());
+  const owners = [memberInfo("owner", { httpUrl: dying.url })];
+  const ring = { fingerprint: "", replicas: 1, zones: new Set(), owners: () => owners } as unknown as MemberView["ring"];
+  // Only a withdrawn node relays LFS requests, and uploads only behind a proxy.
+  const view = () => ({ self: "entry", members: [...owners, memberInfo("entry", { weight: 0 })], ring });
+  const deps = { view, access: await openAccess([], keys), sites: [createApi({ storageNames: ["default"] } as never)] };
+  await using near = await startGateway(new EchoSmartHttp(), { nodeName: "entry", trustedProxies: ["127.0.0.1/32"] }, deps);
+  const type = tail === "git-upload-pack" ? "application/x-git-upload-pack-request" : "application/json";
+  const sent = { authorization, "Content-Type": type, "Content-Length": "2", "X-Forwarded-For": "192.0.2.1" };
+  const { status, headers, body } = await ask(near.port, `/a.git/${tail}`, { method, headers: sent, body: "{}" });
+  expect([status, headers["retry-after"]]).toEqual([503, kind === "read" ? "1" : undefined]);
+  expect(body).toContain(kind === "read" ? "try again" : "outcome unknown");
+  if (tail.startsWith("-/")) expect(JSON.parse(body).error.precise_code).toBe("outcome_unknown");
 });
 
 test("an owner may answer before it has read everything", async () => {
@@ -162,7 +190,7 @@ test("a transfer ends if nothing moves and the cluster takes the owner for dead"
   await clock.advance(60_000);
   near.owners[0] = memberInfo("owner-0", { status: "failed" });
   await clock.advance(10_000);
-  expect(await pushing).toMatchObject({ status: 503 });
+  expect((await pushing).body).toContain("outcome unknown");
 });
 
 test("a client that sends nothing more is cut off, and one that waits for the owner is not", async () => {
@@ -184,7 +212,7 @@ test("a client that sends nothing more is cut off, and one that waits for the ow
   expect(await cut).toMatchObject([{ code: "ECONNRESET" }]);
   near.owners[0] = memberInfo("owner-0", { status: "failed" });
   await clock.advance(10_000);
-  expect(await waiting).toMatchObject({ status: 503 });
+  expect((await waiting).body).toContain("outcome unknown");
 });
 
 test("a client that leaves ends the owner's work", async () => {
