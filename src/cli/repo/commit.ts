@@ -29,6 +29,9 @@ interface NewFile {
   readonly isExecutable: boolean;
 }
 
+const unrelatedHistory =
+  "warning: the default branch does not exist, so this commit has no parent; choose one with gitaly repo set --default-branch\n";
+
 /** The file content per gRPC message. */
 const chunkBytes = 1024 * 1024;
 
@@ -62,7 +65,10 @@ export async function runRepoCommit(repo: string, files: readonly string[], opti
       for (const path of deleted) yield { action: { header: { action: "DELETE", filePath: Buffer.from(path) } } };
       for (const file of newFiles) yield* actionsOf(file, await exists(file), context);
     };
-    return await client.operation.userCommitFiles(requests(), { signal, metadata: { "gitaly-apply-attributes": "true" } });
+    const metadata = { "gitaly-apply-attributes": "true", "gitaly-origin": "api" };
+    const response = await client.operation.userCommitFiles(requests(), { signal, metadata });
+    if (start === undefined && !response.branchUpdate?.repoCreated) context.io.stderr(unrelatedHistory);
+    return response;
   };
   const { branchUpdate } = await withClient(options, context, commit, longCommandTimeoutMs);
   const { commitId = "", branchCreated = false } = branchUpdate ?? {};

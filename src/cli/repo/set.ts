@@ -65,7 +65,7 @@ export async function runRepoSet(path: string, options: SetOptions, context: Cli
 
 async function setBranch({ client, repository, signal }: RepositoryCall, branch: string): Promise<Changed> {
   const { exists } = await client.cluster.setDefaultBranch({ repository, defaultBranch: Buffer.from(branch, "utf8") }, { signal });
-  const note = exists ? "" : "; it has no such branch yet, and clones are empty until it is pushed";
+  const note = exists ? "" : "; it has no such branch yet, and clones check out nothing until it is pushed";
   return {
     json: { default_branch: branch, branch_exists: exists },
     line: `the default branch of ${plain(repository.relativePath)} is ${plain(branch)}${note}`,

@@ -22,7 +22,7 @@ export const originRules = {
   client: { hooks: true, restrictions: true, receivePackRules: true, setsHead: true, checks: "strict" },
   /** A client's existing history, in a bundle. */
   bundle: { hooks: true, restrictions: true, receivePackRules: true, setsHead: true, checks: "lenient" },
-  /** A user's change through the JSON API. */
+  /** A user's change through the JSON API or `gitaly repo commit`. */
   api: { hooks: true, restrictions: true, receivePackRules: false, setsHead: true, checks: "strict" },
   /** A user's change through Gitaly's RPCs. GitLab applies its own restrictions, and sets HEAD itself. */
   operation: { hooks: true, restrictions: false, receivePackRules: false, setsHead: false, checks: "strict" },

@@ -41,7 +41,7 @@ describe.each(["object store", "plain disk"] as const)("on the %s", (kind) => {
     expect(seen.get(`${pages}blob/main/caf%E9.git`)).toContain("café.git");
   });
 
-  test("nor does a page of an empty repository, or of one whose default branch is missing", async () => {
+  test("nor does a page of a repository whose default branch is missing", async () => {
     await using other = await TempRepo.create();
     await other.commit("a", "a");
     await other.git("tag", "v1");
@@ -49,7 +49,7 @@ describe.each(["object store", "plain disk"] as const)("on the %s", (kind) => {
     const start = await node.push(other, "unborn.git");
     const { pages: seen, problems } = await crawl(node.url, start, (url) => !url.startsWith(start));
     expect(problems).toEqual([]);
-    expect(seen.get(start)).toContain("Nothing was pushed yet");
+    expect(seen.get(start)).toContain("<code>main</code> does not exist");
   });
 
   test("the links and downloads of a tag have the tag's files, although a branch has the same name", async () => {

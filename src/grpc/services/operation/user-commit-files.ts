@@ -71,7 +71,9 @@ export function userCommitFiles(deps: Deps) {
     const signer = header.sign ? deps.signer : undefined;
     const conversion = appliesAttributes(call, header) ? { contents, lfs: deps.lfs(), repository: name } : undefined;
     const commit = { ref, oldOid, parent, source, changes, conversion, author, committer, message: header.commitMessage, signer, memory };
-    const commitId = await commitFiles(write, commit, signal).catch((error: unknown) => {
+    // `gitaly repo commit` sends this. GitLab sets the default branch itself.
+    const origin = call.metadata("gitaly-origin") === "api" ? "api" : "operation";
+    const commitId = await commitFiles(write, { ...commit, origin }, signal).catch((error: unknown) => {
       if (error instanceof AttributeRefused) throw new CodedError(error.code, `${quoted(error.path)}: ${error.message}`, error.fields);
       throw error instanceof FileRefused ? toFileError(error) : toRefusalError(error, refusalFormat, header.user.glId);
     });

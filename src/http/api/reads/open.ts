@@ -8,7 +8,9 @@ import { formatText } from "../schemas/text.ts";
 
 /** The 404 error for a revision or path that does not resolve. */
 function notFoundError({ revision, path }: RevisionAndPath): ApiError {
-  const message = path === "" ? "no branch, tag or commit has this name" : "there is no such revision, or it has nothing at this path";
+  const missing = revision === "HEAD" ? "the default branch does not exist (`branches` lists the others)" : "there is no such revision";
+  const named = revision === "HEAD" ? missing : "no branch, tag or commit has this name";
+  const message = path === "" ? named : `${missing}, or it has nothing at this path`;
   return new ApiError(404, message, { details: { ...formatText("revision", revision), ...(path === "" ? {} : formatText("path", path)) } });
 }
 

@@ -18,7 +18,7 @@ export interface PageLocation extends AsyncDisposable {
   readonly fullName: ByteString;
   /** Without leading or trailing slashes; "" for the root. */
   readonly path: ByteString;
-  /** Undefined if nothing was pushed yet. */
+  /** Undefined if the URL names no revision and the default branch does not exist. */
   readonly commitOid: string | undefined;
 }
 

@@ -1,8 +1,9 @@
 import type { Child } from "hono/jsx";
-import { shortRefName } from "../../../../refs/index.ts";
+import { hasRefs, shortRefName } from "../../../../refs/index.ts";
 import { Command } from "../../layout/command.tsx";
 import { cloneUrl, GitCommands } from "../../layout/git-commands.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
+import { MissingHead } from "../missing-head.tsx";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import type { PageLocation } from "../repository-view.ts";
 import { shortRevision } from "../short-revision.ts";
@@ -33,11 +34,11 @@ export function CloneMenu({ view, baseUrl }: CloneProps): Child {
   );
 }
 
-/** What to do with a repository that has no commits. */
+/** What to do with a repository that lacks its default branch. */
 export function EmptyRepository({ view, baseUrl }: CloneProps): Child {
   return (
     <RepositoryFrame repository={view.repository} tab="Files" view={view}>
-      <h1>Nothing was pushed yet</h1>
+      {hasRefs(view.version.refs) ? <MissingHead view={view} /> : <h1>Nothing was pushed yet</h1>}
       <GitCommands repository={view.repository} branch={shortRevision(shortRefName(view.fullName))} baseUrl={baseUrl} />
     </RepositoryFrame>
   );

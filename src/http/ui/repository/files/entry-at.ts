@@ -7,7 +7,7 @@ const treeMode = 0o040000;
 
 /** Finds what the view's path names. Errors: `not_found`. */
 export async function entryAt({ version, path, commitOid }: PageLocation, signal: AbortSignal): Promise<PathEntry> {
-  if (commitOid === undefined) throw new CodedError("not_found", "nothing was pushed to this repository yet");
+  if (commitOid === undefined) throw new CodedError("not_found", "the default branch does not exist; name a branch, tag or commit");
   if (path === "") {
     const root = await version.describeObject(commitOid, { as: "tree" }, signal);
     if (root) return { path, type: "tree", mode: treeMode, oid: root.oid };

@@ -1,6 +1,7 @@
 import type { Child } from "hono/jsx";
 import type { ByteString } from "../../../../base/index.ts";
 import { decodeText, walkCommits, walkWithParents } from "../../../../operations/read/index.ts";
+import { hasRefs } from "../../../../refs/index.ts";
 import { responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
 import { streamedResponse } from "../../layout/document.tsx";
 import { PageLinks, pageStart } from "../../layout/page-links.tsx";
@@ -8,6 +9,7 @@ import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
 import type { PagesDeps } from "../../page.ts";
+import { MissingHead } from "../missing-head.tsx";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { openView, type PageLocation } from "../repository-view.ts";
 import { CommitGraph, type GraphRow } from "./commit-graph.ts";
@@ -44,7 +46,7 @@ async function* commitsParts(view: PageLocation, { query, signal }: WebRequest, 
     </RepositoryFrame>
   );
   if (commitOid === undefined) {
-    yield <p>Nothing was pushed yet.</p>;
+    yield hasRefs(version.refs) ? <MissingHead view={view} /> : <p>Nothing was pushed yet.</p>;
     return;
   }
   const start = pageStart(query);
