@@ -4,9 +4,9 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { sized, testSeed } from "../../support/project/soak.ts";
+import { batchCounts } from "../../support/server/batch-counts.ts";
 import { compareWithHttpBackend } from "../../support/server/differential/run.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
-import { sharedCommits } from "../../support/server/shared-commits.ts";
 
 const { seeds, rounds } = sized({ ci: { seeds: 1, rounds: 2 }, soak: { seeds: 8, rounds: 5 } });
 
@@ -37,7 +37,7 @@ describe.each([
   afterAll(() => nodes?.[Symbol.asyncDispose]());
 
   test.each(Array.from({ length: seeds }, (_, i) => testSeed() + i))("equals git http-backend with seed %i", async (seed) => {
-    const before = await sharedCommits(node);
+    const before = await batchCounts(node);
     const log = await compareWithHttpBackend(3 * seed + offset, rounds, async (format) => {
       await using client = new GitalyClient({ addresses: [node.server.info.grpc] });
       await client.repository.createRepository({
@@ -49,6 +49,6 @@ describe.each([
     for (const outcome of ["[new branch]", "shallow update not allowed"]) {
       expect(log).toContain(outcome);
     }
-    if (kind === "clustered") expect((await sharedCommits(node)).batches).toBeGreaterThan(before.batches);
+    if (kind === "clustered") expect((await batchCounts(node)).batches).toBeGreaterThan(before.batches);
   });
 });

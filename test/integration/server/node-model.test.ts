@@ -10,6 +10,7 @@ test("random sequences of every operation leave whole nodes equal to the model",
   for (const seed of seeds) outcomes.push(await runSeed(seed));
   expect(new Set(outcomes.flatMap(({ applied }) => applied))).toEqual(new Set(Object.keys(operations)));
   expect(outcomes.some(({ uriDownloads }) => uriDownloads > 0)).toBe(true);
+  expect(outcomes.some(({ shared }) => shared && shared.batches > 0)).toBe(true);
 });
 
 // Shrunk sequences that once failed. Each follows the creation of the repository and a first push.

@@ -4,6 +4,7 @@ import { pathToFileURL } from "node:url";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { GitalyClient } from "../../../../src/client/index.ts";
 import { releasePort, reservePort } from "../../network/reserved-port.ts";
+import { type BatchCounts, batchCounts } from "../batch-counts.ts";
 import { ServerFixture, type ServerNode } from "../server-fixture.ts";
 
 /** A running node and a client for it. */
@@ -21,6 +22,7 @@ export class ModelNodes implements AsyncDisposable {
   readonly #fixture: ServerFixture;
   readonly #compacts: boolean;
   readonly #running = new Map<string, ModelNode>();
+  readonly #started: ServerNode[] = [];
   #coldPort: number | undefined;
 
   private constructor(fixture: ServerFixture, compacts: boolean) {
@@ -57,6 +59,11 @@ export class ModelNodes implements AsyncDisposable {
     await running?.node.server.destroy();
   }
 
+  /** The batches of all nodes, stopped ones included. */
+  batchCounts(): Promise<BatchCounts> {
+    return batchCounts(...this.#started);
+  }
+
   async loseCache(name: string): Promise<void> {
     await rm(join(this.root, name, "cache"), { recursive: true, force: true, maxRetries: 10 });
   }
@@ -88,6 +95,7 @@ export class ModelNodes implements AsyncDisposable {
     const { grpc, http } = node.server.info;
     const started = { node, client: new GitalyClient({ addresses: [grpc] }), urlOf: (path: string) => `http://${http}/${path}` };
     this.#running.set(name, started);
+    this.#started.push(node);
     return started;
   }
 }

@@ -1,5 +1,6 @@
 import { deepStrictEqual, ok, strictEqual } from "node:assert";
 import { CodedError } from "../../../../src/base/index.ts";
+import { holdPush } from "../../git/held-push.ts";
 import { ApiClient } from "../../http/api-scene.ts";
 import { uploadLfs } from "./lfs.ts";
 import type { ModelNode } from "./nodes.ts";
@@ -58,6 +59,18 @@ async function pushFiles(place: LivePlace, branch: string, files: () => Record<s
   return await pushRef(place, head(branch));
 }
 
+async function commitByApi(
+  { path, life, node }: Pick<LivePlace, "path" | "life" | "node">,
+  branch: string,
+  parent: string,
+  files: Record<string, string>,
+): Promise<void> {
+  const changes = Object.entries(files).map(([file, content]) => ({ action: "write", path: file, content }));
+  const request = { branch, parent, message: "change", author, committer: author, changes };
+  const { json } = await new ApiClient(node.urlOf(path)).ask("POST", "/commits", request);
+  strictEqual(json.id, await life.plain.commit(head(branch), parent, files), `the API commit differs: ${JSON.stringify(json)}`);
+}
+
 async function collectGarbage({ client }: ModelNode, path: string, atOnce: boolean): Promise<void> {
   const { unaccountedFiles } = await client.cluster.collectGarbage({ repository: repositoryAt(path), atOnce });
   strictEqual(unaccountedFiles, 0, "the collector cannot account for files");
@@ -95,6 +108,39 @@ export const operations = {
     const parent = startOf(life, branch);
     await life.plain.commit(head(branch), parent, parent === undefined ? firstFiles : await edit(life, parent, section, value));
     return await pushRef(place, head(branch));
+  }),
+
+  /**
+   * Concurrent writers: a push for each of `branches`, which deletes it if it is `deleted`, a rival of the first push, and an API commit.
+   * The last push goes to `otherNode`. Branches with one parent get the same commit, so pushes share objects.
+   */
+  writeTogether: onLive(async ({ world, path, life, node }, branches: string[], deleted: string, otherNode: string, value: number) => {
+    const { plain, refs } = life;
+    const mainTip = refs.get(head("main"));
+    if (mainTip === undefined) return false;
+    const pushes: { readonly ref: string; readonly oid: string }[] = [];
+    for (const [at, branch] of [...branches.slice(0, 1), ...branches].entries()) {
+      const isDeletion = at > 1 && branch === deleted && refs.has(head(branch));
+      const files = { crowd: at === 0 ? "rival\n" : `${value}\n` };
+      pushes.push({ ref: head(branch), oid: isDeletion ? "" : await plain.commit("refs/draft", startOf(life, branch), files) });
+    }
+    await plain.git(["update-ref", "-d", "refs/draft"]);
+    const last = await world.nodes.get(otherNode);
+    const held = await Promise.all(
+      pushes.map(({ ref, oid }, at) =>
+        holdPush((at === branches.length ? last : node).urlOf(path), (url) => plain.run(["push", "--quiet", url, `${oid}:${ref}`])),
+      ),
+    );
+    const [results] = await Promise.all([
+      Promise.all(held.map((push) => push.release())),
+      commitByApi({ path, life, node }, "crowd/api", startOf(life, "crowd/api") ?? mainTip, { other: `${value}\n` }),
+    ]);
+    const [rival, first, ...others] = results.map(({ code }) => code === 0);
+    ok(rival !== first && others.every(Boolean), `concurrent pushes have wrong results: ${JSON.stringify(results)}`);
+    const won = pushes.filter((_, at) => results[at]?.code === 0);
+    await plain.git(["update-ref", "--stdin"], won.map(({ ref, oid }) => (oid ? `update ${ref} ${oid}\n` : `delete ${ref}\n`)).join(""));
+    await world.changed(path, life, node);
+    return true;
   }),
 
   /** Enough objects for a commit-graph. */
@@ -144,10 +190,7 @@ export const operations = {
     const parent = startOf(life, branch);
     if (parent === undefined) return false;
     const files = await edit(life, parent, section, value);
-    const changes = Object.entries(files).map(([file, content]) => ({ action: "write", path: file, content }));
-    const request = { branch, parent, message: "change", author, committer: author, changes };
-    const { json } = await new ApiClient(node.urlOf(path)).ask("POST", "/commits", request);
-    strictEqual(json.id, await life.plain.commit(head(branch), parent, files), `the API commit differs: ${JSON.stringify(json)}`);
+    await commitByApi({ path, life, node }, branch, parent, files);
     await world.changed(path, life, node);
     return true;
   }),

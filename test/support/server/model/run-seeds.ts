@@ -12,14 +12,17 @@ export async function runSeeds({ firstSeed, minutes, sequences }: SeedRange, rep
   const startedMs = performance.now();
   const elapsed = () => (performance.now() - startedMs) / 60_000;
   const counts = new Map<string, number>();
-  let [done, operations, downloads, reported] = [0, 0, 0, 0];
-  const totals = () => `${done} sequences from seed ${firstSeed}, ${operations} operations, ${elapsed().toFixed(1)} minutes, no failure`;
+  let [done, operations, downloads, reported, batches, batched] = [0, 0, 0, 0, 0, 0];
+  const totals = () =>
+    `${done} sequences from seed ${firstSeed}, ${operations} operations, ${batches} batches of ${batched} writes, ${elapsed().toFixed(1)} minutes, no failure`;
   while (done < sequences && elapsed() < minutes) {
     const seed = firstSeed + done;
-    const { applied, uriDownloads } = await runSeed(seed, seed % 4 === 0);
+    const { applied, uriDownloads, shared } = await runSeed(seed, seed % 4 === 0);
     for (const name of applied) counts.set(name, (counts.get(name) ?? 0) + 1);
     done++;
     operations += applied.length;
+    batches += shared?.batches ?? 0;
+    batched += shared?.pushes ?? 0;
     downloads += uriDownloads;
     if (elapsed() >= reported + 1) report(totals());
     reported = Math.floor(elapsed());

@@ -1,3 +1,4 @@
+import type { BatchCounts } from "../batch-counts.ts";
 import { checkWorld } from "./checks.ts";
 import { ModelNodes } from "./nodes.ts";
 import { runStep, type Step } from "./operations.ts";
@@ -9,6 +10,7 @@ export interface Outcome {
   /** The names of the operations that applied. */
   readonly applied: readonly string[];
   readonly uriDownloads: number;
+  readonly shared?: BatchCounts;
   /** `kind` is the same for failures that probably have one cause. */
   readonly failure?: { readonly kind: string; readonly error: unknown };
 }
@@ -25,7 +27,7 @@ export async function runSequence(steps: readonly Step[], compacts = false): Pro
       if (await runStep(world, step)) applied.push(phase);
     }
     phase = "check";
-    return { applied, uriDownloads: await checkWorld(world) };
+    return { applied, shared: await nodes.batchCounts(), uriDownloads: await checkWorld(world) };
   } catch (error) {
     return { applied, uriDownloads: 0, failure: { kind: `${phase}: ${(error as Error).message.split(/[:\n]/)[0]}`, error } };
   }

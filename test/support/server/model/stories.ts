@@ -84,5 +84,11 @@ export function generateSequence(seed: number): Step[] {
   }
   // A fork depends on everything that came before.
   add(dice.pick(used), ["fork", "last.git", ""]);
-  return steps;
+  // Their branches keep much history reachable, so some sequences have no concurrent writers.
+  return seed % 3 === 0 ? steps : steps.flatMap((step) => (step[2] === "push" && dice.oneIn(2) ? [step, crowdAfter(step, dice)] : [step]));
+}
+
+function crowdAfter([node, path]: Step, dice: Dice): Step {
+  const crowd = Array.from({ length: 2 + dice.below(5) }, (_, i) => `crowd/${i}`);
+  return [node, path, "writeTogether", [...dice.maybe("main"), ...crowd], dice.pick(crowd), dice.pick(["n1", "n2"]), dice.below(3)];
 }
