@@ -18,7 +18,7 @@ interface Running {
   readonly client: GitalyClient;
 }
 
-/** A node of one build on a directory store. Its database is external, so PostgreSQL is not in its process tree. */
+/** A node of one build, by default on a directory store. Its database is external, so PostgreSQL is not in its process tree. */
 export class MeasuredNode implements AsyncDisposable {
   readonly #serve: () => GitalyProcess;
   #running: Running;
@@ -28,8 +28,8 @@ export class MeasuredNode implements AsyncDisposable {
     this.#running = running;
   }
 
-  static async start(build: Build, dataDir: string, databaseUrl: string): Promise<MeasuredNode> {
-    const serve = () => build.serve(dataDir, [], { GITALY_DATABASE_URL: databaseUrl });
+  static async start(build: Build, dataDir: string, env: Readonly<Record<string, string>>): Promise<MeasuredNode> {
+    const serve = () => build.serve(dataDir, [], env);
     return new MeasuredNode(serve, await whenReady(serve()));
   }
 

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { startPostgresCluster } from "../../support/db/postgres-cluster.ts";
 import { type Build, currentBuild } from "../../support/releases/builds.ts";
+import { startSlowStore } from "../slow-store.ts";
 import { MeasuredNode } from "./measured-node.ts";
 import { type RowResult, type Sample, tableHeader, tableRows, verdict } from "./report.ts";
 import type { Row } from "./rows.ts";
@@ -21,16 +22,22 @@ export async function* benchRegression(options: RegressionOptions): AsyncGenerat
   await using postgres = await startPostgresCluster({ replicas: 0 });
   await using dir = await tempDir();
   const nodes: MeasuredNode[] = [];
+  const start = async (build: Build, name: string, env: Record<string, string> = {}) => {
+    await postgres.sql(postgres.primary, `CREATE DATABASE ${name}`);
+    return await MeasuredNode.start(build, join(dir.path, name), { ...env, GITALY_DATABASE_URL: new URL(name, postgres.primary.url).href });
+  };
+  const measure = async (row: Row) => {
+    if (!row.isOnSlowStore) return await measureInTurns(row, nodes, options);
+    await using store = await startSlowStore();
+    await using ours = await start(currentBuild, `slow${rows.indexOf(row)}`, { GITALY_OBJECT_STORAGE_URL: store.url });
+    return await measureInTurns(row, nodes.with(0, ours), options);
+  };
   try {
-    for (const [index, build] of [currentBuild, ...releases.map((release) => release.build)].entries()) {
-      const name = `node${index}`;
-      await postgres.sql(postgres.primary, `CREATE DATABASE ${name}`);
-      nodes.push(await MeasuredNode.start(build, join(dir.path, name), new URL(name, postgres.primary.url).href));
-    }
+    for (const build of [currentBuild, ...releases.map((release) => release.build)]) nodes.push(await start(build, `node${nodes.length}`));
     yield* tableHeader(releases.map(({ name }) => name));
     const results: RowResult[] = [];
     for (const row of rows) {
-      const [ours = [], ...theirs] = await measureInTurns(row, nodes, options);
+      const [ours = [], ...theirs] = await measure(row);
       if (ours.length === 0) throw new Error(`this build does not support the operation: ${row.title}`);
       const result = { title: row.title, ours, releases: releases.map(({ name }, index) => ({ name, samples: theirs[index] ?? [] })) };
       results.push(result);

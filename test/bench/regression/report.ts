@@ -4,6 +4,7 @@ import { formatNumber } from "../figures.ts";
 export interface Sample {
   readonly cpuMs: number;
   readonly wallMs?: number;
+  readonly perSecond?: number;
   readonly pushesPerBatch?: number;
 }
 
@@ -30,6 +31,7 @@ const minChange = 1.05;
 const measures = [
   { key: "cpuMs", name: "CPU", unit: " ms", isCost: true },
   { key: "wallMs", name: "wall", unit: " ms", isCost: true },
+  { key: "perSecond", name: "rate", unit: "/s", isCost: false },
   { key: "pushesPerBatch", name: "pushes per batch", unit: "", isCost: false },
 ] as const;
 

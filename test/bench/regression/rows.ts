@@ -12,6 +12,8 @@ export interface Row {
   readonly title: string;
   /** The nodes do not compete for the CPU, so they need not take turns. */
   readonly isConcurrent?: boolean;
+  /** This build runs on the store with latency. The releases stay on a directory. */
+  readonly isOnSlowStore?: boolean;
   /** Rounds that do not count. Default 1. */
   readonly warmUpRounds?: number;
   /** Measures one round on new repositories. `sized` scales a number of operations. Undefined if the build lacks the operation. */
@@ -19,6 +21,7 @@ export interface Row {
 }
 
 const batchClients = 32;
+const slowStoreClients = 256;
 const readClients = 16;
 const main = "refs/heads/main";
 
@@ -30,7 +33,13 @@ export const rows: readonly Row[] = [
   { key: "create", title: "create", measure: (node, sized) => inSequence(node, times(sized(60), newPath), (path) => create(node, path)) },
   { key: "first-push", title: "first push", measure: firstPushes },
   { key: "push", title: "push", measure: pushes },
-  { key: "batch", title: `push, ${batchClients} clients`, measure: batchedPushes },
+  { key: "batch", title: `push, ${batchClients} clients`, measure: (node, sized) => batchedPushes(node, batchClients, sized(10)) },
+  {
+    key: "slow-store",
+    title: `push, ${slowStoreClients} clients, this build on the store with latency`,
+    isOnSlowStore: true,
+    measure: (node, sized) => batchedPushes(node, slowStoreClients, sized(8)),
+  },
   { key: "clone", title: "clone", measure: clones },
   { key: "find-commit", title: `FindCommit, ${readClients} clients`, measure: findCommits },
   { key: "api-commit", title: "API commit", measure: apiCommits },
@@ -50,16 +59,16 @@ async function pushes(node: MeasuredNode, sized: Sized): Promise<Sample> {
 }
 
 /** Each client pushes to its own branch of one repository. */
-async function batchedPushes(node: MeasuredNode, sized: Sized): Promise<Sample> {
+async function batchedPushes(node: MeasuredNode, clients: number, pushesEach: number): Promise<Sample> {
   const remote = await RawRemote.open(`${node.url}/${await createWithCommit(node)}`);
-  const histories = times(batchClients, () => new BranchHistory());
+  const histories = times(clients, () => new BranchHistory());
   const before = await committedPushes(node.url);
-  const sample = await repeated(node, sized(10), batchClients, (client) => {
+  const { cpuMs, wallMs = Number.NaN } = await repeated(node, pushesEach, clients, (client) => {
     const commit = (histories[client] as BranchHistory).next();
     return remote.push(`refs/heads/client-${client}`, commit.before, commit.oid, commit.pack);
   });
   const after = await committedPushes(node.url);
-  return { ...sample, pushesPerBatch: (after.pushes - before.pushes) / (after.records - before.records) };
+  return { cpuMs, perSecond: 1000 / wallMs, pushesPerBatch: (after.pushes - before.pushes) / (after.records - before.records) };
 }
 
 /** Each repository is cloned once, so that no response comes from the cache. */
