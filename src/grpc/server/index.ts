@@ -8,5 +8,6 @@ export {
   type ServiceMap,
 } from "./handler.ts";
 export type { NodeState } from "./interceptors/availability.ts";
+export type { RequestOf, ResponseOf } from "./messages.ts";
 export type { RpcOptions } from "./rpc-options.ts";
 export { checkStorageName, targetRepository } from "./target-repository.ts";

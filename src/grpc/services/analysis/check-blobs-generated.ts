@@ -1,19 +1,17 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
 import { generatedHeadBytes, isGenerated, openObject } from "../../../operations/read/index.ts";
-import type { CheckBlobsGeneratedRequest__Output } from "../../../proto/gen/gitaly/CheckBlobsGeneratedRequest.ts";
-import type { CheckBlobsGeneratedResponse } from "../../../proto/gen/gitaly/CheckBlobsGeneratedResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { chunked } from "../chunked.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-type Request = CheckBlobsGeneratedRequest__Output;
+type Request = RequestOf<"CheckBlobsGenerated">;
 
 /** CheckBlobsGenerated: which blobs are generated files. Each request gets its own responses. */
 export function checkBlobsGenerated(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (requests: AsyncIterable<Request>, call: CallContext): AsyncGenerator<CheckBlobsGeneratedResponse> {
+  return async function* (requests: AsyncIterable<Request>, call: CallContext): AsyncGenerator<ResponseOf<"CheckBlobsGenerated">> {
     const messages = requests[Symbol.asyncIterator]();
     let next = await messages.next();
     await using version = await openForRead(deps, targetRepository(next.done ? null : next.value.repository, deps.storageNames), call);

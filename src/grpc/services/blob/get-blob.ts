@@ -1,16 +1,14 @@
 import { CodedError, toByteString } from "../../../base/index.ts";
-import type { GetBlobRequest__Output } from "../../../proto/gen/gitaly/GetBlobRequest.ts";
-import type { GetBlobResponse } from "../../../proto/gen/gitaly/GetBlobResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { blobMessages } from "../blob-messages.ts";
 import { lineRangeOf, openLines } from "../open-lines.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** GetBlob: the first `limit` bytes of a blob, all of them if that is negative. If there is no such blob, one empty message. */
 export function getBlob(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: GetBlobRequest__Output, call: CallContext): AsyncGenerator<GetBlobResponse> {
+  return async function* (request: RequestOf<"GetBlob">, call: CallContext): AsyncGenerator<ResponseOf<"GetBlob">> {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.oid === "") throw new CodedError("invalid_argument", "empty Oid");
     const revision = toByteString(request.oid);

@@ -1,17 +1,15 @@
 import { CodedError, mapInSlices, toByteString, trimTrailing } from "../../../base/index.ts";
 import { typeOfMode } from "../../../git/index.ts";
 import { mapAhead, openObject, TreeEntryFinder } from "../../../operations/read/index.ts";
-import type { GetBlobsRequest__Output } from "../../../proto/gen/gitaly/GetBlobsRequest.ts";
-import type { GetBlobsResponse } from "../../../proto/gen/gitaly/GetBlobsResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { blobMessages } from "../blob-messages.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** GetBlobs: the object at each revision and path, in request order. A missing one gets a message without an id. */
 export function getBlobs(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: GetBlobsRequest__Output, call: CallContext): AsyncGenerator<GetBlobsResponse> {
+  return async function* (request: RequestOf<"GetBlobs">, call: CallContext): AsyncGenerator<ResponseOf<"GetBlobs">> {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.revisionPaths.length === 0) throw new CodedError("invalid_argument", "empty RevisionPaths");
     const wanted = await mapInSlices(request.revisionPaths, ({ revision, path }) => {

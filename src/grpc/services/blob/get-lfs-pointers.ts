@@ -1,16 +1,14 @@
 import { CodedError } from "../../../base/index.ts";
-import type { GetLFSPointersRequest__Output } from "../../../proto/gen/gitaly/GetLFSPointersRequest.ts";
-import type { GetLFSPointersResponse } from "../../../proto/gen/gitaly/GetLFSPointersResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { lfsPointers } from "./lfs-pointers.ts";
 
 /** GetLFSPointers: the LFS pointers among the given blobs. */
 export function getLfsPointers(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: GetLFSPointersRequest__Output, call: CallContext): AsyncGenerator<GetLFSPointersResponse> {
+  return async function* (request: RequestOf<"GetLFSPointers">, call: CallContext): AsyncGenerator<ResponseOf<"GetLFSPointers">> {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.blobIds.length === 0) throw new CodedError("invalid_argument", "empty BlobIds");
     const blobs = (await byteStrings(request.blobIds, checkRevision)).map((oid) => ({ oid }));

@@ -1,15 +1,13 @@
 import { listAll } from "../../../operations/read/index.ts";
-import type { ListAllLFSPointersRequest__Output } from "../../../proto/gen/gitaly/ListAllLFSPointersRequest.ts";
-import type { ListAllLFSPointersResponse } from "../../../proto/gen/gitaly/ListAllLFSPointersResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { maxLfsPointerBytes } from "./gitaly-lfs-pointer.ts";
 import { lfsPointers } from "./lfs-pointers.ts";
 
 /** ListAllLFSPointers: every LFS pointer in the repository, including unreachable ones. */
 export function listAllLfsPointers(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: ListAllLFSPointersRequest__Output, call: CallContext): AsyncGenerator<ListAllLFSPointersResponse> {
+  return async function* (request: RequestOf<"ListAllLFSPointers">, call: CallContext): AsyncGenerator<ResponseOf<"ListAllLFSPointers">> {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call);
     const small = (async function* () {

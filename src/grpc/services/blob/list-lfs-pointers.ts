@@ -1,8 +1,6 @@
 import { listReachable } from "../../../operations/read/index.ts";
-import type { ListLFSPointersRequest__Output } from "../../../proto/gen/gitaly/ListLFSPointersRequest.ts";
-import type { ListLFSPointersResponse } from "../../../proto/gen/gitaly/ListLFSPointersResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkListRevisions } from "./check-list-revisions.ts";
 import { maxLfsPointerBytes } from "./gitaly-lfs-pointer.ts";
@@ -10,7 +8,7 @@ import { lfsPointers } from "./lfs-pointers.ts";
 
 /** ListLFSPointers: the LFS pointers reachable from the revisions. */
 export function listLfsPointers(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: ListLFSPointersRequest__Output, call: CallContext): AsyncGenerator<ListLFSPointersResponse> {
+  return async function* (request: RequestOf<"ListLFSPointers">, call: CallContext): AsyncGenerator<ResponseOf<"ListLFSPointers">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = await checkListRevisions(request.revisions);
     await using version = await openForRead(deps, name, call);

@@ -1,11 +1,9 @@
 import { type ByteString, CodedError, forEachInSlices, mapInSlices } from "../../../base/index.ts";
 import { readLines, readRequestLines } from "../../../git/index.ts";
 import { objectTypes } from "../../../operations/read/index.ts";
-import type { ApplyBfgObjectMapStreamRequest__Output } from "../../../proto/gen/gitaly/ApplyBfgObjectMapStreamRequest.ts";
-import type { ApplyBfgObjectMapStreamResponse } from "../../../proto/gen/gitaly/ApplyBfgObjectMapStreamResponse.ts";
 import { listRefs, type ObjectFormat, zeroOid } from "../../../refs/index.ts";
 import { type RepositoryVersion, writeRefs } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { internalRefPrefixes } from "../hidden-refs.ts";
@@ -25,9 +23,9 @@ const typeNames = { commit: "COMMIT", tree: "TREE", blob: "BLOB", tag: "TAG" } a
 /** ApplyBfgObjectMapStream: deletes GitLab's internal refs to commits that were rewritten, and reports each rewritten object. */
 export function applyBfgObjectMapStream(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async function* (
-    requests: AsyncIterable<ApplyBfgObjectMapStreamRequest__Output>,
+    requests: AsyncIterable<RequestOf<"ApplyBfgObjectMapStream">>,
     call: CallContext,
-  ): AsyncGenerator<ApplyBfgObjectMapStreamResponse> {
+  ): AsyncGenerator<ResponseOf<"ApplyBfgObjectMapStream">> {
     const { signal } = call;
     const { first, body } = await openBody(requests, ({ objectMap }) => objectMap);
     const name = targetRepository(first.repository, deps.storageNames);

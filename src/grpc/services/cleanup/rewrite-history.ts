@@ -1,22 +1,20 @@
 import { CodedError, forEachInSlices, type MemoryReservation } from "../../../base/index.ts";
 import type { HistoryFilter } from "../../../git/index.ts";
-import type { RewriteHistoryRequest__Output } from "../../../proto/gen/gitaly/RewriteHistoryRequest.ts";
-import type { RewriteHistoryResponse } from "../../../proto/gen/gitaly/RewriteHistoryResponse.ts";
 import { rewriteHistory as rewrite } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { programCallerOf } from "../caller-of.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import { checkObjectId } from "../object-id.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-type Request = RewriteHistoryRequest__Output;
+type Request = RequestOf<"RewriteHistory">;
 
 const maxFilterBytes = 16 * 1024 ** 2;
 
 /** RewriteHistory: removes blobs from the history of all refs, and replaces text in it. */
 export function rewriteHistory(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "filterHistory" | "memory">) {
-  return async (requests: AsyncIterable<Request>, call: CallContext): Promise<RewriteHistoryResponse> => {
+  return async (requests: AsyncIterable<Request>, call: CallContext): Promise<ResponseOf<"RewriteHistory">> => {
     const messages = requests[Symbol.asyncIterator]();
     const first: Request | undefined = (await messages.next()).value;
     const name = targetRepository(first?.repository, deps.storageNames);

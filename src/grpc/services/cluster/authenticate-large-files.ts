@@ -1,8 +1,6 @@
 import { CodedError } from "../../../base/index.ts";
-import type { AuthenticateLargeFilesRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/AuthenticateLargeFilesRequest.ts";
-import type { AuthenticateLargeFilesResponse } from "../../../proto/gen/gitaly_gossip/v1/AuthenticateLargeFilesResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 const lifetimeMs = 3_600_000;
@@ -14,7 +12,7 @@ type Deps = Pick<ServicesDeps, "repositories" | "storageNames" | "tokens" | "clo
  * this repository that is valid for an hour.
  */
 export function authenticateLargeFiles(deps: Deps) {
-  return async (request: AuthenticateLargeFilesRequest__Output, call: CallContext): Promise<AuthenticateLargeFilesResponse> => {
+  return async (request: RequestOf<"AuthenticateLargeFiles">, call: CallContext): Promise<ResponseOf<"AuthenticateLargeFiles">> => {
     const { write } = request;
     const name = targetRepository(request.repository, deps.storageNames);
     const access = write ? "write" : "read";

@@ -1,12 +1,10 @@
 import { CodedError } from "../../../base/index.ts";
-import type { BootstrapRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/BootstrapRequest.ts";
-import type { BootstrapResponse } from "../../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
-import type { CallContext } from "../../server/index.ts";
+import type { CallContext, RequestOf, ResponseOf } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** Bootstrap: sends a joining node the cluster's storage settings. */
 export function bootstrap(deps: Pick<ServicesDeps, "bootstrap" | "view">) {
-  return async (request: BootstrapRequest__Output, call: CallContext): Promise<BootstrapResponse> => {
+  return async (request: RequestOf<"Bootstrap">, call: CallContext): Promise<ResponseOf<"Bootstrap">> => {
     const response = await deps.bootstrap(request.storeProbe, call.signal);
     if (!response) throw new CodedError("node_unavailable", "the node is still starting", {}, { retryAfterMs: 1000 });
     // Members re-resolve their join addresses periodically.

@@ -1,7 +1,5 @@
 import { CodedError } from "../../../base/index.ts";
-import type { CreateRepositoryTokenRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/CreateRepositoryTokenRequest.ts";
-import type { CreateRepositoryTokenResponse } from "../../../proto/gen/gitaly_gossip/v1/CreateRepositoryTokenResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 const minLifetimeMs = 60_000;
@@ -12,7 +10,7 @@ const maxLifetimeMs = 3650 * 24 * 3_600_000;
  * same name.
  */
 export function createRepositoryToken(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "tokens" | "audit" | "clock">) {
-  return async (request: CreateRepositoryTokenRequest__Output, call: CallContext): Promise<CreateRepositoryTokenResponse> => {
+  return async (request: RequestOf<"CreateRepositoryToken">, call: CallContext): Promise<ResponseOf<"CreateRepositoryToken">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const lifetimeMs = Number(request.lifetimeMs);
     if (lifetimeMs < minLifetimeMs || lifetimeMs > maxLifetimeMs) {

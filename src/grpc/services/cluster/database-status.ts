@@ -1,10 +1,10 @@
 import { CodedError } from "../../../base/index.ts";
-import type { DatabaseStatusResponse } from "../../../proto/gen/gitaly_gossip/v1/DatabaseStatusResponse.ts";
+import type { ResponseOf } from "../../server/index.ts";
 import type { DatabaseServerView, ServicesDeps } from "../services-deps.ts";
 
 /** DatabaseStatus: the database's servers with this node's last health check of each. The call itself queries no server. */
 export function databaseStatus(deps: Pick<ServicesDeps, "database">) {
-  return async (): Promise<DatabaseStatusResponse> => {
+  return async (): Promise<ResponseOf<"DatabaseStatus">> => {
     const view = deps.database();
     if (!view) throw new CodedError("database_unavailable", "this node has no database yet", {}, { retryAfterMs: 1000 });
     const { discoveryAgeMs } = view;

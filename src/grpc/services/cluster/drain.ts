@@ -1,4 +1,4 @@
-import type { DrainResponse } from "../../../proto/gen/gitaly_gossip/v1/DrainResponse.ts";
+import type { ResponseOf } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { drainMessage } from "./drain-message.ts";
 
@@ -6,7 +6,7 @@ const pollIntervalMs = 200;
 
 /** Drain: stops the node as SIGTERM does, and streams its progress. */
 export function drain(deps: Pick<ServicesDeps, "drain" | "node" | "clock">) {
-  return async function* (_request: unknown, { signal }: { readonly signal: AbortSignal }): AsyncGenerator<DrainResponse> {
+  return async function* (_request: unknown, { signal }: { readonly signal: AbortSignal }): AsyncGenerator<ResponseOf<"Drain">> {
     const progress = deps.drain();
     for (let last = ""; ; await deps.clock.sleep(pollIntervalMs, signal)) {
       const current = progress();

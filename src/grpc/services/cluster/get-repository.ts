@@ -1,13 +1,11 @@
-import type { GetRepositoryRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/GetRepositoryRequest.ts";
-import type { GetRepositoryResponse } from "../../../proto/gen/gitaly_gossip/v1/GetRepositoryResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { repositoryInfo } from "./repository-info.ts";
 
 /** GetRepository: reads the store directly, so the response is correct even if the catalog lags. */
 export function getRepository(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "view">) {
-  return async (request: GetRepositoryRequest__Output, call: CallContext): Promise<GetRepositoryResponse> => {
+  return async (request: RequestOf<"GetRepository">, call: CallContext): Promise<ResponseOf<"GetRepository">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call);
     return {

@@ -1,8 +1,6 @@
 import { CodedError } from "../../../base/index.ts";
-import type { ListGenerationsRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/ListGenerationsRequest.ts";
-import type { ListGenerationsResponse } from "../../../proto/gen/gitaly_gossip/v1/ListGenerationsResponse.ts";
 import type { RepositoryChange } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -12,7 +10,7 @@ const pageSize = 20;
 
 /** ListGenerations: sends the changes of a repository in pages, the newest first. */
 export function listGenerations(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: ListGenerationsRequest__Output, call: CallContext): AsyncGenerator<ListGenerationsResponse> {
+  return async function* (request: RequestOf<"ListGenerations">, call: CallContext): AsyncGenerator<ResponseOf<"ListGenerations">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const limit = request.limit || defaultLimit;
     if (limit > maxLimit) throw new CodedError("invalid_argument", `limit must be at most ${maxLimit}`, { limit });

@@ -1,10 +1,10 @@
-import type { ListMembersResponse } from "../../../proto/gen/gitaly_gossip/v1/ListMembersResponse.ts";
+import type { ResponseOf } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { memberMessage } from "./member-message.ts";
 
 /** ListMembers: all members that this node knows, including itself. */
 export function listMembers(deps: Pick<ServicesDeps, "view">) {
-  return async (): Promise<ListMembersResponse> => {
+  return async (): Promise<ResponseOf<"ListMembers">> => {
     const { members, ring } = deps.view();
     return { members: members.map(memberMessage), ringFingerprint: ring.fingerprint };
   };

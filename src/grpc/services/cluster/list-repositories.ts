@@ -1,7 +1,5 @@
 import { CodedError } from "../../../base/index.ts";
-import type { ListRepositoriesRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/ListRepositoriesRequest.ts";
-import type { ListRepositoriesResponse } from "../../../proto/gen/gitaly_gossip/v1/ListRepositoriesResponse.ts";
-import { type CallContext, checkStorageName } from "../../server/index.ts";
+import { type CallContext, checkStorageName, type RequestOf, type ResponseOf } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { chunked } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -17,7 +15,7 @@ const infoOverheadBytes = 256;
  * the catalog, and fails if the database fails.
  */
 export function listRepositories(deps: Pick<ServicesDeps, "repositories" | "view" | "clock" | "storageNames">) {
-  return async function* (request: ListRepositoriesRequest__Output, call: CallContext): AsyncGenerator<ListRepositoriesResponse> {
+  return async function* (request: RequestOf<"ListRepositories">, call: CallContext): AsyncGenerator<ResponseOf<"ListRepositories">> {
     const storageName = request.storageName || (deps.storageNames[0] ?? "");
     checkStorageName(storageName, deps.storageNames);
     const { generations } = deps.repositories();
@@ -50,7 +48,7 @@ export function listRepositories(deps: Pick<ServicesDeps, "repositories" | "view
   };
 }
 
-function* messages(infos: readonly ReturnType<typeof repositoryInfo>[], nextCursor: string): Generator<ListRepositoriesResponse> {
+function* messages(infos: readonly ReturnType<typeof repositoryInfo>[], nextCursor: string): Generator<ResponseOf<"ListRepositories">> {
   let remaining = infos.length;
   const sizeOf = (info: ReturnType<typeof repositoryInfo>) => 3 * info.relativePath.length + info.defaultBranch.length + infoOverheadBytes;
   for (const repositories of chunked(infos, sizeOf)) {

@@ -1,8 +1,6 @@
 import { CodedError } from "../../../base/index.ts";
-import type { PreviewRingRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/PreviewRingRequest.ts";
-import type { PreviewRingResponse } from "../../../proto/gen/gitaly_gossip/v1/PreviewRingResponse.ts";
 import { type MemberView, maxWeight, ringWith, ringWithout } from "../../../routing/index.ts";
-import type { CallContext } from "../../server/index.ts";
+import type { CallContext, RequestOf, ResponseOf } from "../../server/index.ts";
 import { chunked } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { type Move, RingMoves } from "./ring-moves.ts";
@@ -17,7 +15,7 @@ const namePattern = /^[A-Za-z0-9._:-]{1,128}$/;
 
 /** PreviewRing: compares the current ring with a changed one, for all repositories of the catalog. */
 export function previewRing(deps: Pick<ServicesDeps, "repositories" | "view" | "placementOf" | "storageNames">) {
-  return async function* (request: PreviewRingRequest__Output, { signal }: CallContext): AsyncGenerator<PreviewRingResponse> {
+  return async function* (request: RequestOf<"PreviewRing">, { signal }: CallContext): AsyncGenerator<ResponseOf<"PreviewRing">> {
     const [storageName = ""] = deps.storageNames;
     const { ring } = deps.view();
     const moves = new RingMoves(storageName, (path) => deps.placementOf(path), ring, changedRing(ring, request));
@@ -35,13 +33,13 @@ export function previewRing(deps: Pick<ServicesDeps, "repositories" | "view" | "
   };
 }
 
-function* messages(moves: readonly Move[]): Generator<PreviewRingResponse> {
+function* messages(moves: readonly Move[]): Generator<ResponseOf<"PreviewRing">> {
   const sizeOf = ({ relativePath, from, to }: Move) => 3 * relativePath.length + [...from, ...to].join("  ").length + 32;
   for (const group of chunked(moves, sizeOf)) yield { moves: group.map((move) => ({ ...move, from: [...move.from], to: [...move.to] })) };
 }
 
 /** The ring after the changes. Errors: `invalid_argument`. */
-function changedRing(ring: Ring, { added, removed, reweighted }: PreviewRingRequest__Output): Ring {
+function changedRing(ring: Ring, { added, removed, reweighted }: RequestOf<"PreviewRing">): Ring {
   const names = [...added.map(({ name }) => name), ...removed, ...reweighted.map(({ name }) => name)];
   if (names.length < 1 || names.length > maxChanges) {
     throw new CodedError("invalid_argument", `a preview needs 1 to ${maxChanges} changes`, { changes: names.length });

@@ -1,7 +1,5 @@
 import { CodedError } from "../../../base/index.ts";
-import type { PurgeObjectsRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/PurgeObjectsRequest.ts";
-import type { PurgeObjectsResponse } from "../../../proto/gen/gitaly_gossip/v1/PurgeObjectsResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -9,7 +7,7 @@ const maxObjects = 1000;
 
 /** PurgeObjects: removes unreachable objects from the store and from every node's cache. */
 export function purgeObjects(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: PurgeObjectsRequest__Output, call: CallContext): Promise<PurgeObjectsResponse> => {
+  return async (request: RequestOf<"PurgeObjects">, call: CallContext): Promise<ResponseOf<"PurgeObjects">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const { objects, lfsObjects } = request;
     const count = objects.length + lfsObjects.length;

@@ -1,7 +1,5 @@
 import { CodedError } from "../../../base/index.ts";
-import type { RemoveUnchangedRepositoryRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/RemoveUnchangedRepositoryRequest.ts";
-import type { RemoveUnchangedRepositoryResponse } from "../../../proto/gen/gitaly_gossip/v1/RemoveUnchangedRepositoryResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -10,7 +8,7 @@ import type { ServicesDeps } from "../services-deps.ts";
  * would ignore a new field of RemoveRepository.
  */
 export function removeUnchangedRepository(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (request: RemoveUnchangedRepositoryRequest__Output, call: CallContext): Promise<RemoveUnchangedRepositoryResponse> => {
+  return async (request: RequestOf<"RemoveUnchangedRepository">, call: CallContext): Promise<ResponseOf<"RemoveUnchangedRepository">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     if (!/^[0-9a-f]{64}$/.test(request.refsDigest))
       throw new CodedError("invalid_argument", "refs_digest must be a SHA-256 in lowercase hex");

@@ -1,7 +1,5 @@
-import type { RouteRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/RouteRequest.ts";
-import type { RouteResponse } from "../../../proto/gen/gitaly_gossip/v1/RouteResponse.ts";
 import { explainOwners } from "../../../routing/index.ts";
-import { targetRepository } from "../../server/index.ts";
+import { type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /**
@@ -9,7 +7,7 @@ import type { ServicesDeps } from "../services-deps.ts";
  * call ignores `gitaly-replicas`, which only affects routed calls.
  */
 export function route(deps: Pick<ServicesDeps, "routingView" | "placementOf" | "storageNames">) {
-  return async (request: RouteRequest__Output): Promise<RouteResponse> => {
+  return async (request: RequestOf<"Route">): Promise<ResponseOf<"Route">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const { members, ring } = deps.routingView("grpc");
     const placement = deps.placementOf(name.relativePath);

@@ -1,13 +1,11 @@
 import { CodedError } from "../../../base/index.ts";
-import type { SetExpiryRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/SetExpiryRequest.ts";
-import type { SetExpiryResponse } from "../../../proto/gen/gitaly_gossip/v1/SetExpiryResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** SetExpiry: changes when a repository expires. */
 export function setExpiry(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
-  return async (request: SetExpiryRequest__Output, call: CallContext): Promise<SetExpiryResponse> => {
+  return async (request: RequestOf<"SetExpiry">, call: CallContext): Promise<ResponseOf<"SetExpiry">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const expiresAtMs = Number(request.expiresAtMs);
     if (!Number.isSafeInteger(expiresAtMs) || (expiresAtMs > 0 && expiresAtMs <= deps.clock.now())) {

@@ -1,7 +1,5 @@
 import { CodedError } from "../../../base/index.ts";
-import type { SetPlacementRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/SetPlacementRequest.ts";
-import type { SetPlacementResponse } from "../../../proto/gen/gitaly_gossip/v1/SetPlacementResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -11,7 +9,7 @@ const maxZoneLength = 64;
 
 /** SetPlacement: changes how many nodes serve a repository, and where. Every node follows within seconds. */
 export function setPlacement(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async ({ repository, replicas, zone }: SetPlacementRequest__Output, call: CallContext): Promise<SetPlacementResponse> => {
+  return async ({ repository, replicas, zone }: RequestOf<"SetPlacement">, call: CallContext): Promise<ResponseOf<"SetPlacement">> => {
     const name = targetRepository(repository, deps.storageNames);
     if (replicas === undefined && !zone) throw new CodedError("invalid_argument", "the request sets neither replicas nor a zone");
     if (replicas !== undefined && replicas > maxReplicas) {

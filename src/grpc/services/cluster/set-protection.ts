@@ -1,15 +1,13 @@
 import { type ByteString, CodedError, nextSlice, Slices } from "../../../base/index.ts";
-import type { SetProtectionRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/SetProtectionRequest.ts";
-import type { SetProtectionResponse } from "../../../proto/gen/gitaly_gossip/v1/SetProtectionResponse.ts";
 import { isProtected, maxProtectedBranches, type RefView } from "../../../refs/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkEnforced } from "./check-enforced.ts";
 
 /** SetProtection: changes which branches cannot be rewound or deleted. */
 export function setProtection(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "view">) {
-  return async (request: SetProtectionRequest__Output, call: CallContext): Promise<SetProtectionResponse> => {
+  return async (request: RequestOf<"SetProtection">, call: CallContext): Promise<ResponseOf<"SetProtection">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const change = { protect: patternsOf(request.protect), unprotect: patternsOf(request.unprotect) };
     if (change.protect.length > 0) checkEnforced(deps.view(), "branch protection");

@@ -1,13 +1,11 @@
 import { CodedError } from "../../../base/index.ts";
-import type { SetSymbolicRefRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/SetSymbolicRefRequest.ts";
-import type { SetSymbolicRefResponse } from "../../../proto/gen/gitaly_gossip/v1/SetSymbolicRefResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** SetSymbolicRef: points a symbolic ref at another ref, which need not exist, or deletes it. */
 export function setSymbolicRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (request: SetSymbolicRefRequest__Output, call: CallContext): Promise<SetSymbolicRefResponse> => {
+  return async (request: RequestOf<"SetSymbolicRef">, call: CallContext): Promise<ResponseOf<"SetSymbolicRef">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const ref = request.symbolicRef?.name.toString("latin1") ?? "";
     if (ref === "") throw new CodedError("invalid_argument", "symbolic_ref names no ref");

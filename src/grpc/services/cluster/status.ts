@@ -1,10 +1,10 @@
-import type { StatusResponse } from "../../../proto/gen/gitaly_gossip/v1/StatusResponse.ts";
+import type { ResponseOf } from "../../server/index.ts";
 import type { NodeCheck, ServicesDeps } from "../services-deps.ts";
 import { drainMessage } from "./drain-message.ts";
 
 /** Status: this node's state. The call responds from memory and probes nothing. */
 export function status(deps: Pick<ServicesDeps, "node" | "view" | "database" | "clock" | "standalone">) {
-  return async (): Promise<StatusResponse> => {
+  return async (): Promise<ResponseOf<"Status">> => {
     const { node } = deps;
     const { members, ring } = deps.view();
     const { state, checks } = node.state();

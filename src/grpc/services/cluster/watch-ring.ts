@@ -1,7 +1,5 @@
-import type { WatchRingRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/WatchRingRequest.ts";
-import type { WatchRingResponse } from "../../../proto/gen/gitaly_gossip/v1/WatchRingResponse.ts";
 import type { MemberView } from "../../../routing/index.ts";
-import type { CallContext } from "../../server/index.ts";
+import type { CallContext, RequestOf, ResponseOf } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { memberMessage } from "./member-message.ts";
 
@@ -10,7 +8,7 @@ import { memberMessage } from "./member-message.ts";
  * but always gets the newest.
  */
 export function watchRing(deps: Pick<ServicesDeps, "routingView" | "onViewChange">) {
-  let newest: { readonly view: MemberView; readonly message: WatchRingResponse; readonly text: string } | undefined;
+  let newest: { readonly view: MemberView; readonly message: ResponseOf<"WatchRing">; readonly text: string } | undefined;
   /** Builds each view's message once for all watchers. */
   const describe = (view: MemberView) => {
     if (newest?.view !== view) {
@@ -19,7 +17,7 @@ export function watchRing(deps: Pick<ServicesDeps, "routingView" | "onViewChange
     }
     return newest;
   };
-  return async function* (_request: WatchRingRequest__Output, call: CallContext): AsyncGenerator<WatchRingResponse> {
+  return async function* (_request: RequestOf<"WatchRing">, call: CallContext): AsyncGenerator<ResponseOf<"WatchRing">> {
     const { signal } = call;
     let changed = true;
     let wake = () => {};
@@ -50,7 +48,7 @@ export function watchRing(deps: Pick<ServicesDeps, "routingView" | "onViewChange
   };
 }
 
-function ringMessage({ members, ring }: MemberView): WatchRingResponse {
+function ringMessage({ members, ring }: MemberView): ResponseOf<"WatchRing"> {
   const sites = new Set(ring.sites.map(({ name }) => name));
   return {
     ringFingerprint: ring.fingerprint,

@@ -1,12 +1,11 @@
 import type { ByteString } from "../../../base/index.ts";
 import { checkRevisions, mapAhead, splitRevisionPath } from "../../../operations/read/index.ts";
-import type { CheckObjectsExistRequest__Output } from "../../../proto/gen/gitaly/CheckObjectsExistRequest.ts";
 import type {
   CheckObjectsExistResponse,
   _gitaly_CheckObjectsExistResponse_RevisionExistence as RevisionExistence,
 } from "../../../proto/gen/gitaly/CheckObjectsExistResponse.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import type { CallContext } from "../../server/index.ts";
+import type { CallContext, RequestOf } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
@@ -16,7 +15,7 @@ import { requestsWithVersion } from "./requests-with-version.ts";
 /** CheckObjectsExist: which revisions name an object. A revision can have a path after a colon. */
 export function checkObjectsExist(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (
-    requests: AsyncIterable<CheckObjectsExistRequest__Output>,
+    requests: AsyncIterable<RequestOf<"CheckObjectsExist">>,
     call: CallContext,
   ): AsyncGenerator<CheckObjectsExistResponse> {
     async function* results(): AsyncGenerator<RevisionExistence> {

@@ -1,15 +1,13 @@
 import { CodedError, toByteString } from "../../../base/index.ts";
 import { isAncestor } from "../../../operations/read/index.ts";
-import type { CommitIsAncestorRequest__Output } from "../../../proto/gen/gitaly/CommitIsAncestorRequest.ts";
-import type { CommitIsAncestorResponse } from "../../../proto/gen/gitaly/CommitIsAncestorResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** CommitIsAncestor: whether one commit is an ancestor of another, or equal to it. False for an unknown commit. */
 export function commitIsAncestor(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: CommitIsAncestorRequest__Output, call: CallContext): Promise<CommitIsAncestorResponse> => {
+  return async (request: RequestOf<"CommitIsAncestor">, call: CallContext): Promise<ResponseOf<"CommitIsAncestor">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.ancestorId === "") throw new CodedError("invalid_argument", "empty ancestor sha");
     if (request.childId === "") throw new CodedError("invalid_argument", "empty child sha");

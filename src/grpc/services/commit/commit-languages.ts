@@ -1,18 +1,16 @@
 import { createHash } from "node:crypto";
 import { CodedError } from "../../../base/index.ts";
 import { cacheKeyOf, TreeLanguages } from "../../../operations/read/index.ts";
-import type { CommitLanguagesRequest__Output } from "../../../proto/gen/gitaly/CommitLanguagesRequest.ts";
-import type { CommitLanguagesResponse } from "../../../proto/gen/gitaly/CommitLanguagesResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { defaultBranch } from "../ref/default-branch.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** CommitLanguages: the programming and markup languages of a commit with their shares in percent, the largest first. */
 export function commitLanguages(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   const trees = new TreeLanguages();
-  return async (request: CommitLanguagesRequest__Output, call: CallContext): Promise<CommitLanguagesResponse> => {
+  return async (request: RequestOf<"CommitLanguages">, call: CallContext): Promise<ResponseOf<"CommitLanguages">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     if (revision !== "") checkRevision(revision);

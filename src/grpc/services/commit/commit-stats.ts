@@ -1,15 +1,13 @@
 import { CodedError } from "../../../base/index.ts";
 import { commitStats as statsOf } from "../../../operations/read/index.ts";
-import type { CommitStatsRequest__Output } from "../../../proto/gen/gitaly/CommitStatsRequest.ts";
-import type { CommitStatsResponse } from "../../../proto/gen/gitaly/CommitStatsResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** CommitStats: how many lines and files a commit changes against its first parent. */
 export function commitStats(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: CommitStatsRequest__Output, call: CallContext): Promise<CommitStatsResponse> => {
+  return async (request: RequestOf<"CommitStats">, call: CallContext): Promise<ResponseOf<"CommitStats">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     // A missing repository takes precedence over other errors.

@@ -1,9 +1,7 @@
 import { CodedError, toByteString } from "../../../base/index.ts";
 import { checkRevisions, walkCommits } from "../../../operations/read/index.ts";
-import type { CommitsByMessageRequest__Output } from "../../../proto/gen/gitaly/CommitsByMessageRequest.ts";
-import type { CommitsByMessageResponse } from "../../../proto/gen/gitaly/CommitsByMessageResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { defaultBranch } from "../ref/default-branch.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
@@ -11,7 +9,7 @@ import { findRevisions } from "./find-revisions.ts";
 
 /** CommitsByMessage: the commits whose message matches a case-insensitive basic regular expression. */
 export function commitsByMessage(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: CommitsByMessageRequest__Output, call: CallContext): AsyncGenerator<CommitsByMessageResponse> {
+  return async function* (request: RequestOf<"CommitsByMessage">, call: CallContext): AsyncGenerator<ResponseOf<"CommitsByMessage">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     if (revision !== "") checkRevisions([revision]);

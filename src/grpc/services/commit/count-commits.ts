@@ -1,9 +1,7 @@
 import { CodedError } from "../../../base/index.ts";
 import { checkRevisions, countCommits as count } from "../../../operations/read/index.ts";
-import type { CountCommitsRequest__Output } from "../../../proto/gen/gitaly/CountCommitsRequest.ts";
-import type { CountCommitsResponse } from "../../../proto/gen/gitaly/CountCommitsResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -11,7 +9,7 @@ import { findRevisions, timeLimits } from "./find-revisions.ts";
 
 /** CountCommits: the number of commits in a history; 0 for an unknown revision. */
 export function countCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: CountCommitsRequest__Output, call: CallContext): Promise<CountCommitsResponse> => {
+  return async (request: RequestOf<"CountCommits">, call: CallContext): Promise<ResponseOf<"CountCommits">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = await revisionsOf(request);
     const path = request.path.toString("latin1");
@@ -29,7 +27,7 @@ export function countCommits(deps: Pick<ServicesDeps, "repositories" | "storageN
 }
 
 /** `revision` and `all` are from older clients. */
-async function revisionsOf({ revisions, revision, all }: CountCommitsRequest__Output): Promise<readonly string[]> {
+async function revisionsOf({ revisions, revision, all }: RequestOf<"CountCommits">): Promise<readonly string[]> {
   if (revisions.length > 0)
     return await byteStrings(revisions, (each) => withErrorPrefix("invalid revision", () => checkRevisions([each])));
   if (all) return ["--all"];

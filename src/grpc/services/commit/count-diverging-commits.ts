@@ -1,15 +1,13 @@
 import { CodedError } from "../../../base/index.ts";
 import { countDiverging } from "../../../operations/read/index.ts";
-import type { CountDivergingCommitsRequest__Output } from "../../../proto/gen/gitaly/CountDivergingCommitsRequest.ts";
-import type { CountDivergingCommitsResponse } from "../../../proto/gen/gitaly/CountDivergingCommitsResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** CountDivergingCommits: how many commits only `from` has in its history, and how many only `to` has. */
 export function countDivergingCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: CountDivergingCommitsRequest__Output, call: CallContext): Promise<CountDivergingCommitsResponse> => {
+  return async (request: RequestOf<"CountDivergingCommits">, call: CallContext): Promise<ResponseOf<"CountDivergingCommits">> => {
     if (request.from.length === 0 || request.to.length === 0) {
       throw new CodedError("invalid_argument", "from and to are both required");
     }

@@ -1,8 +1,6 @@
 import { readObjects } from "../../../operations/read/index.ts";
-import type { FilterShasWithSignaturesRequest__Output } from "../../../proto/gen/gitaly/FilterShasWithSignaturesRequest.ts";
-import type { FilterShasWithSignaturesResponse } from "../../../proto/gen/gitaly/FilterShasWithSignaturesResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
-import type { CallContext } from "../../server/index.ts";
+import type { CallContext, RequestOf, ResponseOf } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { parseCommit } from "./parse-commit.ts";
@@ -11,9 +9,9 @@ import { requestsWithVersion } from "./requests-with-version.ts";
 /** FilterShasWithSignatures: responds to each request with those of its commits that are signed. */
 export function filterShasWithSignatures(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (
-    requests: AsyncIterable<FilterShasWithSignaturesRequest__Output>,
+    requests: AsyncIterable<RequestOf<"FilterShasWithSignatures">>,
     call: CallContext,
-  ): AsyncGenerator<FilterShasWithSignaturesResponse> {
+  ): AsyncGenerator<ResponseOf<"FilterShasWithSignatures">> {
     for await (const { request, version } of requestsWithVersion(deps, requests, call)) {
       const revisions = await byteStrings(request.shas, checkRevision);
       const shas: Buffer[] = [];

@@ -1,15 +1,13 @@
 import { checkRevisions, walkCommits } from "../../../operations/read/index.ts";
-import type { FindAllCommitsRequest__Output } from "../../../proto/gen/gitaly/FindAllCommitsRequest.ts";
-import type { FindAllCommitsResponse } from "../../../proto/gen/gitaly/FindAllCommitsResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
 import { findRevisions, walkOrders } from "./find-revisions.ts";
 
 /** FindAllCommits: the history of a revision, or of all branches if it names none. An unknown revision has no history. */
 export function findAllCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: FindAllCommitsRequest__Output, call: CallContext): AsyncGenerator<FindAllCommitsResponse> {
+  return async function* (request: RequestOf<"FindAllCommits">, call: CallContext): AsyncGenerator<ResponseOf<"FindAllCommits">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = [request.revision.toString("latin1") || "--branches"];
     checkRevisions(revisions);

@@ -1,15 +1,13 @@
 import { readMailmap } from "../../../operations/read/index.ts";
-import type { FindCommitRequest__Output } from "../../../proto/gen/gitaly/FindCommitRequest.ts";
-import type { FindCommitResponse } from "../../../proto/gen/gitaly/FindCommitResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { parseCommit } from "./parse-commit.ts";
 
 /** FindCommit: the commit that a revision names. The response has no commit if the revision names none. */
 export function findCommit(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: FindCommitRequest__Output, call: CallContext): Promise<FindCommitResponse> => {
+  return async (request: RequestOf<"FindCommit">, call: CallContext): Promise<ResponseOf<"FindCommit">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     checkRevision(revision);

@@ -1,10 +1,8 @@
 import { CodedError, runInSlices, toByteString } from "../../../base/index.ts";
 import { checkRevisions, logCommits, readMailmap, refsByCommit, type WalkedCommit } from "../../../operations/read/index.ts";
-import type { FindCommitsRequest__Output } from "../../../proto/gen/gitaly/FindCommitsRequest.ts";
-import type { FindCommitsResponse } from "../../../proto/gen/gitaly/FindCommitsResponse.ts";
 import type { GitCommit } from "../../../proto/gen/gitaly/GitCommit.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import { chunkedBatches } from "../chunked.ts";
 import { defaultBranch } from "../ref/default-branch.ts";
@@ -14,7 +12,7 @@ import { findRevisions, timeLimits } from "./find-revisions.ts";
 
 /** FindCommits: the history of a revision as `git log` shows it, or of the default branch, or of all refs with the oldest commit first. */
 export function findCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: FindCommitsRequest__Output, call: CallContext): AsyncGenerator<FindCommitsResponse> {
+  return async function* (request: RequestOf<"FindCommits">, call: CallContext): AsyncGenerator<ResponseOf<"FindCommits">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     if (revision !== "") checkRevisions([revision]);
@@ -30,7 +28,7 @@ export function findCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
   };
 }
 
-async function logOptionsOf(request: FindCommitsRequest__Output) {
+async function logOptionsOf(request: RequestOf<"FindCommits">) {
   const paths = await byteStrings(request.paths);
   if (paths.includes("")) throw new CodedError("invalid_argument", "path is empty string");
   if (request.follow && paths.length > 1) throw new CodedError("invalid_argument", "follow takes a single path");
@@ -56,7 +54,7 @@ async function logOptionsOf(request: FindCommitsRequest__Output) {
 async function* annotateCommits(
   version: RepositoryVersion,
   walk: AsyncIterable<readonly WalkedCommit[]>,
-  { trailers, includeReferencedBy }: FindCommitsRequest__Output,
+  { trailers, includeReferencedBy }: RequestOf<"FindCommits">,
   signal: AbortSignal,
 ): AsyncGenerator<readonly GitCommit[]> {
   const patterns = await byteStrings(includeReferencedBy);

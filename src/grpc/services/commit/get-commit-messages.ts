@@ -1,17 +1,15 @@
 import { CodedError } from "../../../base/index.ts";
 import { objectHeaders, readObjects } from "../../../operations/read/index.ts";
-import type { GetCommitMessagesRequest__Output } from "../../../proto/gen/gitaly/GetCommitMessagesRequest.ts";
-import type { GetCommitMessagesResponse } from "../../../proto/gen/gitaly/GetCommitMessagesResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { splitBytes } from "../split-bytes.ts";
 
 /** GetCommitMessages: for each commit a message with its id as requested, then the full commit message in chunks. */
 export function getCommitMessages(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: GetCommitMessagesRequest__Output, call: CallContext): AsyncGenerator<GetCommitMessagesResponse> {
+  return async function* (request: RequestOf<"GetCommitMessages">, call: CallContext): AsyncGenerator<ResponseOf<"GetCommitMessages">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = await byteStrings(request.commitIds, checkRevision);
     await using version = await openForRead(deps, name, call);

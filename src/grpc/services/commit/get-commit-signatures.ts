@@ -1,10 +1,8 @@
 import { type ByteString, CodedError, forEachInSlices, toByteString } from "../../../base/index.ts";
 import { readSignatureClaims, type Verify } from "../../../git/index.ts";
 import { readObjects, splitSignature } from "../../../operations/read/index.ts";
-import type { GetCommitSignaturesRequest__Output } from "../../../proto/gen/gitaly/GetCommitSignaturesRequest.ts";
-import type { GetCommitSignaturesResponse } from "../../../proto/gen/gitaly/GetCommitSignaturesResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { checkObjectId } from "../object-id.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { splitBytes } from "../split-bytes.ts";
@@ -23,7 +21,7 @@ const verifications = {
  * because the original names are signed.
  */
 export function getCommitSignatures(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "signer">) {
-  return async function* (request: GetCommitSignaturesRequest__Output, call: CallContext): AsyncGenerator<GetCommitSignaturesResponse> {
+  return async function* (request: RequestOf<"GetCommitSignatures">, call: CallContext): AsyncGenerator<ResponseOf<"GetCommitSignatures">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const { commitIds } = request;
     if (commitIds.length === 0) throw new CodedError("invalid_argument", "empty CommitIds");
@@ -61,7 +59,7 @@ async function pgpFields(
   signature: ByteString,
   verify: Verify | undefined,
   signal: AbortSignal,
-): Promise<GetCommitSignaturesResponse> {
+): Promise<ResponseOf<"GetCommitSignatures">> {
   const { issuer = "", createdSeconds: seconds } = readSignatureClaims(signature) ?? {};
   const result = await verify?.(text, signature, signal);
   return {

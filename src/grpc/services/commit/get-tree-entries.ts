@@ -10,14 +10,12 @@ import {
   TreeEntryFinder,
   type TreeOrder,
 } from "../../../operations/read/index.ts";
-import type { GetTreeEntriesRequest__Output } from "../../../proto/gen/gitaly/GetTreeEntriesRequest.ts";
-import type { GetTreeEntriesResponse } from "../../../proto/gen/gitaly/GetTreeEntriesResponse.ts";
 import type { GitCommit } from "../../../proto/gen/gitaly/GitCommit.ts";
 import type { PaginationParameter__Output } from "../../../proto/gen/gitaly/PaginationParameter.ts";
 import type { TreeEntry } from "../../../proto/gen/gitaly/TreeEntry.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { chunked } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitBytes, readGitCommits } from "./commit-groups.ts";
@@ -41,7 +39,7 @@ interface TreePageToken {
   readonly treeOid?: string;
 }
 
-type Request = GetTreeEntriesRequest__Output;
+type Request = RequestOf<"GetTreeEntries">;
 
 /** The decoder keeps numbers that the .proto file does not define. */
 const orders: Readonly<Partial<Record<Request["sort"], TreeOrder>>> = {
@@ -58,7 +56,7 @@ const overheadBytes = 32;
  */
 export function getTreeEntries(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   const cache = new LastCommitsCache();
-  return async function* (request: Request, call: CallContext): AsyncGenerator<GetTreeEntriesResponse> {
+  return async function* (request: Request, call: CallContext): AsyncGenerator<ResponseOf<"GetTreeEntries">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     checkRevision(revision);

@@ -1,17 +1,15 @@
 import { CodedError } from "../../../base/index.ts";
 import { lastCommitOfPath } from "../../../operations/read/index.ts";
-import type { LastCommitForPathRequest__Output } from "../../../proto/gen/gitaly/LastCommitForPathRequest.ts";
-import type { LastCommitForPathResponse } from "../../../proto/gen/gitaly/LastCommitForPathResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { readGitCommits } from "./commit-groups.ts";
 import { localPath } from "./local-path.ts";
 
 /** LastCommitForPath: the last commit that changed a path, or any path if it is the root. The response has no commit if there is none. */
 export function lastCommitForPath(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: LastCommitForPathRequest__Output, call: CallContext): Promise<LastCommitForPathResponse> => {
+  return async (request: RequestOf<"LastCommitForPath">, call: CallContext): Promise<ResponseOf<"LastCommitForPath">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     checkRevision(revision);

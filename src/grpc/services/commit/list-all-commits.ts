@@ -1,8 +1,6 @@
 import { listAll } from "../../../operations/read/index.ts";
-import type { ListAllCommitsRequest__Output } from "../../../proto/gen/gitaly/ListAllCommitsRequest.ts";
-import type { ListAllCommitsResponse } from "../../../proto/gen/gitaly/ListAllCommitsResponse.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
 
@@ -11,7 +9,7 @@ const batchSize = 256;
 
 /** ListAllCommits: every commit of the repository, including unreachable ones, sorted by id. */
 export function listAllCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: ListAllCommitsRequest__Output, call: CallContext): AsyncGenerator<ListAllCommitsResponse> {
+  return async function* (request: RequestOf<"ListAllCommits">, call: CallContext): AsyncGenerator<ResponseOf<"ListAllCommits">> {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call);
     const { pageToken = "", limit = 0 } = request.paginationParams ?? {};

@@ -1,15 +1,13 @@
-import type { ListCommitsByOidRequest__Output } from "../../../proto/gen/gitaly/ListCommitsByOidRequest.ts";
-import type { ListCommitsByOidResponse } from "../../../proto/gen/gitaly/ListCommitsByOidResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
 
 /** ListCommitsByOid: the commits with these ids, in their order. Those that are missing are left out. */
 export function listCommitsByOid(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: ListCommitsByOidRequest__Output, call: CallContext): AsyncGenerator<ListCommitsByOidResponse> {
+  return async function* (request: RequestOf<"ListCommitsByOid">, call: CallContext): AsyncGenerator<ResponseOf<"ListCommitsByOid">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const oids = await byteStrings(request.oid.filter(Boolean), checkRevision);
     await using version = await openForRead(deps, name, call);

@@ -1,12 +1,11 @@
 import { readMailmap, readObjects } from "../../../operations/read/index.ts";
-import type { ListCommitsByRefNameRequest__Output } from "../../../proto/gen/gitaly/ListCommitsByRefNameRequest.ts";
 import type {
   _gitaly_ListCommitsByRefNameResponse_CommitForRef as CommitForRef,
   ListCommitsByRefNameResponse,
 } from "../../../proto/gen/gitaly/ListCommitsByRefNameResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import { chunkedAsync } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -15,7 +14,7 @@ import { parseCommit } from "./parse-commit.ts";
 
 /** ListCommitsByRefName: the commits that refs point at, each with the name as requested. Missing ones are skipped. */
 export function listCommitsByRefName(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: ListCommitsByRefNameRequest__Output, call: CallContext): AsyncGenerator<ListCommitsByRefNameResponse> {
+  return async function* (request: RequestOf<"ListCommitsByRefName">, call: CallContext): AsyncGenerator<ListCommitsByRefNameResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const refNames = await byteStrings(
       request.refNames.filter(({ length }) => length > 0),

@@ -1,9 +1,7 @@
 import { CodedError } from "../../../base/index.ts";
 import { checkRevisions, logCommits, readMailmap, type WalkedCommit } from "../../../operations/read/index.ts";
-import type { ListCommitsRequest__Output } from "../../../proto/gen/gitaly/ListCommitsRequest.ts";
-import type { ListCommitsResponse } from "../../../proto/gen/gitaly/ListCommitsResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -12,7 +10,7 @@ import { findRevisions, timeLimits, walkOrders } from "./find-revisions.ts";
 
 /** ListCommits: the commits that `git rev-list` finds. If there is a next page, the last message has its cursor. */
 export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: ListCommitsRequest__Output, call: CallContext): AsyncGenerator<ListCommitsResponse> {
+  return async function* (request: RequestOf<"ListCommits">, call: CallContext): AsyncGenerator<ResponseOf<"ListCommits">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = await byteStrings(request.revisions, (revision) =>
       withErrorPrefix("invalid revision", () => checkRevisions([revision])),
@@ -41,7 +39,7 @@ export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
       logCommits(version, found, { ...filter, follow: request.follow, mapAuthors }, call.signal),
       request.paginationParams,
     );
-    let pending: ListCommitsResponse | undefined;
+    let pending: ResponseOf<"ListCommits"> | undefined;
     for await (const commits of commitGroups(version, page, call.signal, { trailers: request.trailers })) {
       if (pending) yield pending;
       pending = { commits };
@@ -51,7 +49,7 @@ export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
 }
 
 /** Git loses track of a renamed path in a reversed walk, and if it skips the rename. */
-function checkFollow({ paths, reverse, skip }: ListCommitsRequest__Output): void {
+function checkFollow({ paths, reverse, skip }: RequestOf<"ListCommits">): void {
   if (paths.length !== 1) throw new CodedError("invalid_argument", "follow requires exactly one path");
   if (reverse) throw new CodedError("invalid_argument", "follow is incompatible with reverse");
   if (skip > 0) throw new CodedError("invalid_argument", "follow is incompatible with skip");
@@ -66,7 +64,7 @@ class Page implements AsyncIterable<readonly string[]> {
   readonly #token: string;
   readonly #limit: number;
 
-  constructor(parts: AsyncIterable<readonly WalkedCommit[]>, params: ListCommitsRequest__Output["paginationParams"]) {
+  constructor(parts: AsyncIterable<readonly WalkedCommit[]>, params: RequestOf<"ListCommits">["paginationParams"]) {
     this.#parts = parts;
     this.#token = params?.pageToken ?? "";
     this.#limit = params && params.limit > 0 ? params.limit : Number.POSITIVE_INFINITY;

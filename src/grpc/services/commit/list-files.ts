@@ -1,10 +1,8 @@
 import { CodedError } from "../../../base/index.ts";
 import { walkTree } from "../../../operations/read/index.ts";
-import type { ListFilesRequest__Output } from "../../../proto/gen/gitaly/ListFilesRequest.ts";
-import type { ListFilesResponse } from "../../../proto/gen/gitaly/ListFilesResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { chunked } from "../chunked.ts";
 import { defaultBranch } from "../ref/default-branch.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -13,7 +11,7 @@ const overheadBytes = 8;
 
 /** ListFiles: the paths of all files of a revision, by default of the default branch. An unknown revision has one empty message. */
 export function listFiles(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: ListFilesRequest__Output, call: CallContext): AsyncGenerator<ListFilesResponse> {
+  return async function* (request: RequestOf<"ListFiles">, call: CallContext): AsyncGenerator<ResponseOf<"ListFiles">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const given = request.revision.toString("latin1");
     if (given !== "") checkRevision(given);

@@ -1,13 +1,12 @@
 import { type ByteString, CodedError, toByteString } from "../../../base/index.ts";
 import { cacheKeyOf, LastCommitsCache, listTree, readMailmap, readObjects } from "../../../operations/read/index.ts";
-import type { ListLastCommitsForTreeRequest__Output } from "../../../proto/gen/gitaly/ListLastCommitsForTreeRequest.ts";
 import type {
   _gitaly_ListLastCommitsForTreeResponse_CommitForTree as CommitForTree,
   ListLastCommitsForTreeResponse,
 } from "../../../proto/gen/gitaly/ListLastCommitsForTreeResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, targetRepository } from "../../server/index.ts";
 import { chunkedAsync } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitBytes } from "./commit-groups.ts";
@@ -20,10 +19,7 @@ import { parseCommit } from "./parse-commit.ts";
  */
 export function listLastCommitsForTree(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   const cache = new LastCommitsCache();
-  return async function* (
-    request: ListLastCommitsForTreeRequest__Output,
-    call: CallContext,
-  ): AsyncGenerator<ListLastCommitsForTreeResponse> {
+  return async function* (request: RequestOf<"ListLastCommitsForTree">, call: CallContext): AsyncGenerator<ListLastCommitsForTreeResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = toByteString(request.revision);
     checkRevision(revision);
@@ -52,7 +48,7 @@ export function listLastCommitsForTree(deps: Pick<ServicesDeps, "repositories" |
 }
 
 /** Strips pathspec magic, unless pathspecs are literal. Only `top` and `literal` are meaningful here. */
-function stripPathspecMagic({ path, globalOptions, literalPathspec }: ListLastCommitsForTreeRequest__Output): ByteString {
+function stripPathspecMagic({ path, globalOptions, literalPathspec }: RequestOf<"ListLastCommitsForTree">): ByteString {
   const text = path.toString("latin1").replace(/^\/$/, "");
   return globalOptions?.literalPathspecs || literalPathspec ? text : text.replace(/^:(?:\([a-z,]*\)|\/)?/, "");
 }

@@ -1,11 +1,9 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
 import { blame, checkRevisions, countLines, splitRevisionPath } from "../../../operations/read/index.ts";
 import type { RawBlameError } from "../../../proto/gen/gitaly/RawBlameError.ts";
-import type { RawBlameRequest__Output } from "../../../proto/gen/gitaly/RawBlameRequest.ts";
-import type { RawBlameResponse } from "../../../proto/gen/gitaly/RawBlameResponse.ts";
 import { checkRevision, oidLength } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { splitBytes } from "../split-bytes.ts";
 import { localPath } from "./local-path.ts";
@@ -16,7 +14,7 @@ const maxListBytes = 4 * 1024 * 1024;
 
 /** RawBlame: the output of `git blame --porcelain` for a file. */
 export function rawBlame(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: RawBlameRequest__Output, call: CallContext): AsyncGenerator<RawBlameResponse> {
+  return async function* (request: RequestOf<"RawBlame">, call: CallContext): AsyncGenerator<ResponseOf<"RawBlame">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     checkRevision(revision);

@@ -1,11 +1,9 @@
 import { CodedError, trimTrailing } from "../../../base/index.ts";
 import { typeOfMode } from "../../../git/index.ts";
 import { TreeEntryFinder } from "../../../operations/read/index.ts";
-import type { TreeEntryRequest__Output } from "../../../proto/gen/gitaly/TreeEntryRequest.ts";
-import type { TreeEntryResponse } from "../../../proto/gen/gitaly/TreeEntryResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { blobMessages } from "../blob-messages.ts";
 import { lineRangeOf, openLines } from "../open-lines.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -14,7 +12,7 @@ import type { ServicesDeps } from "../services-deps.ts";
  * TreeEntry: the entry at a path of a revision. Files come with their content, a symbolic link with its target, submodules without a size.
  */
 export function treeEntry(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: TreeEntryRequest__Output, call: CallContext): AsyncGenerator<TreeEntryResponse> {
+  return async function* (request: RequestOf<"TreeEntry">, call: CallContext): AsyncGenerator<ResponseOf<"TreeEntry">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     checkRevision(revision);

@@ -3,10 +3,8 @@ import { CodedError } from "../../../base/index.ts";
 import { type ConflictedFile, Draft, listConflicts, readMarkedFile } from "../../../operations/write/index.ts";
 import type { ConflictFile } from "../../../proto/gen/gitaly/ConflictFile.ts";
 import type { ConflictFileHeader } from "../../../proto/gen/gitaly/ConflictFileHeader.ts";
-import type { ListConflictFilesRequest__Output } from "../../../proto/gen/gitaly/ListConflictFilesRequest.ts";
-import type { ListConflictFilesResponse } from "../../../proto/gen/gitaly/ListConflictFilesResponse.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { checkRequired } from "../check-required.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { findCommit } from "../find-commit.ts";
@@ -17,7 +15,7 @@ const maxMessageBytes = 128 * 1024;
 
 /** ListConflictFiles: the conflicted files of a merge, with conflict markers. */
 export function listConflictFiles(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: ListConflictFilesRequest__Output, call: CallContext): AsyncGenerator<ListConflictFilesResponse> {
+  return async function* (request: RequestOf<"ListConflictFiles">, call: CallContext): AsyncGenerator<ResponseOf<"ListConflictFiles">> {
     const name = targetRepository(request.repository, deps.storageNames);
     checkRequired(request, { ourCommitOid: "empty OurCommitOid", theirCommitOid: "empty TheirCommitOid" });
     await using version = await openForRead(deps, name, call);
@@ -28,7 +26,7 @@ export function listConflictFiles(deps: Pick<ServicesDeps, "repositories" | "sto
 
 async function* filesOf(
   version: RepositoryVersion,
-  request: ListConflictFilesRequest__Output,
+  request: RequestOf<"ListConflictFiles">,
   signal: AbortSignal,
 ): AsyncGenerator<ConflictFile> {
   const { ourCommitOid, theirCommitOid, allowTreeConflicts, skipContent } = request;

@@ -1,10 +1,8 @@
 import { CodedError, type MemoryReservation, outlineJson, parseJson, type RepositoryName, toByteString } from "../../../base/index.ts";
 import { Draft, type Resolution, resolveConflicts as resolve, UnresolvedConflict } from "../../../operations/write/index.ts";
-import type { ResolveConflictsRequest__Output } from "../../../proto/gen/gitaly/ResolveConflictsRequest.ts";
 import type { ResolveConflictsRequestHeader__Output } from "../../../proto/gen/gitaly/ResolveConflictsRequestHeader.ts";
-import type { ResolveConflictsResponse } from "../../../proto/gen/gitaly/ResolveConflictsResponse.ts";
 import { pushRef } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { checkRequired } from "../check-required.ts";
@@ -25,7 +23,7 @@ const overheadBytes = 200;
 
 /** ResolveConflicts: merges a branch into another one with the user's conflict resolutions. */
 export function resolveConflicts(deps: Deps) {
-  return async (requests: AsyncIterable<ResolveConflictsRequest__Output>, call: CallContext): Promise<ResolveConflictsResponse> => {
+  return async (requests: AsyncIterable<RequestOf<"ResolveConflicts">>, call: CallContext): Promise<ResponseOf<"ResolveConflicts">> => {
     const { signal } = call;
     const messages = requests[Symbol.asyncIterator]();
     const first = await messages.next();
@@ -77,7 +75,7 @@ async function fetchTarget(
 }
 
 async function readResolutions(
-  messages: AsyncIterator<ResolveConflictsRequest__Output>,
+  messages: AsyncIterator<RequestOf<"ResolveConflicts">>,
   memory: MemoryReservation | undefined,
 ): Promise<readonly Resolution[]> {
   const parts: Buffer[] = [];

@@ -1,8 +1,6 @@
 import { changedFiles, splitTypeChange } from "../../../operations/read/index.ts";
-import type { CommitDeltaRequest__Output } from "../../../proto/gen/gitaly/CommitDeltaRequest.ts";
-import type { CommitDeltaResponse } from "../../../proto/gen/gitaly/CommitDeltaResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import { chunkedAsync } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -11,7 +9,7 @@ import { fileBytes } from "./file-bytes.ts";
 
 /** CommitDelta: the files that differ between two commits, without their content. */
 export function commitDelta(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: CommitDeltaRequest__Output, call: CallContext): AsyncGenerator<CommitDeltaResponse> {
+  return async function* (request: RequestOf<"CommitDelta">, call: CallContext): AsyncGenerator<ResponseOf<"CommitDelta">> {
     const name = targetRepository(request.repository, deps.storageNames);
     checkCompared(request);
     await using version = await openForRead(deps, name, call);

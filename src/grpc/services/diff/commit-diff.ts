@@ -1,8 +1,6 @@
 import { type DiffLimits, type DiffTotals, type FileDiff, fileDiffs } from "../../../operations/read/index.ts";
-import type { CommitDiffRequest__Output } from "../../../proto/gen/gitaly/CommitDiffRequest.ts";
-import type { CommitDiffResponse } from "../../../proto/gen/gitaly/CommitDiffResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
@@ -18,7 +16,7 @@ const maxLimits = {
 
 /** CommitDiff: the files that differ between two commits, with their patches as far as the limits of the request allow. */
 export function commitDiff(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: CommitDiffRequest__Output, call: CallContext): AsyncGenerator<CommitDiffResponse> {
+  return async function* (request: RequestOf<"CommitDiff">, call: CallContext): AsyncGenerator<ResponseOf<"CommitDiff">> {
     const name = targetRepository(request.repository, deps.storageNames);
     checkCompared(request);
     await using version = await openForRead(deps, name, call);
@@ -36,7 +34,7 @@ export function commitDiff(deps: Pick<ServicesDeps, "repositories" | "storageNam
   };
 }
 
-function limitsOf(request: CommitDiffRequest__Output): DiffLimits {
+function limitsOf(request: RequestOf<"CommitDiff">): DiffLimits {
   const { enforceLimits, collapseDiffs } = request;
   const safe = { files: request.safeMaxFiles, lines: request.safeMaxLines, bytes: request.safeMaxBytes };
   const limits = { files: request.maxFiles, lines: request.maxLines, bytes: request.maxBytes };
@@ -61,8 +59,8 @@ function clamp(sums: DiffTotals, limit: DiffTotals): DiffTotals {
   };
 }
 
-function* messagesOf({ file, patch, isCollapsed, isTooLarge, isOverflow }: FileDiff): Generator<CommitDiffResponse> {
-  let head: CommitDiffResponse = {
+function* messagesOf({ file, patch, isCollapsed, isTooLarge, isOverflow }: FileDiff): Generator<ResponseOf<"CommitDiff">> {
+  let head: ResponseOf<"CommitDiff"> = {
     fromPath: Buffer.from(file.oldPath, "latin1"),
     toPath: Buffer.from(file.path, "latin1"),
     fromId: file.oldOid,

@@ -1,8 +1,6 @@
 import { type BlobDiff, blobDiffs } from "../../../operations/read/index.ts";
-import type { DiffBlobsRequest__Output } from "../../../proto/gen/gitaly/DiffBlobsRequest.ts";
-import type { DiffBlobsResponse } from "../../../proto/gen/gitaly/DiffBlobsResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { type BinaryPair, checkBlobs, comparedBlobs } from "./compared-blobs.ts";
 import { ignoredSpaces } from "./ignored-space.ts";
@@ -15,7 +13,7 @@ const maxPatchBytes = 5 * 1024;
 
 /** DiffBlobs: the diffs of pairs of blobs, in request order. */
 export function diffBlobs(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: DiffBlobsRequest__Output, call: CallContext): AsyncGenerator<DiffBlobsResponse> {
+  return async function* (request: RequestOf<"DiffBlobs">, call: CallContext): AsyncGenerator<ResponseOf<"DiffBlobs">> {
     const name = targetRepository(request.repository, deps.storageNames);
     checkBlobs(request);
     await using version = await openForRead(deps, name, call);
@@ -39,8 +37,8 @@ function namedPatch(patch: Patch, binary: BinaryPair | undefined): Patch {
   return { ...patch, content, sizeBytes: content.length, isBinary: true, linesAdded: 0, linesRemoved: 0 };
 }
 
-function* messagesOf({ file, patch }: BlobDiff, limitBytes: number): Generator<DiffBlobsResponse> {
-  let head: DiffBlobsResponse = {
+function* messagesOf({ file, patch }: BlobDiff, limitBytes: number): Generator<ResponseOf<"DiffBlobs">> {
+  let head: ResponseOf<"DiffBlobs"> = {
     leftBlobId: file.oldOid,
     rightBlobId: file.oid,
     binary: patch.isBinary,

@@ -1,8 +1,6 @@
 import { fileDiffStats } from "../../../operations/read/index.ts";
-import type { DiffStatsRequest__Output } from "../../../proto/gen/gitaly/DiffStatsRequest.ts";
-import type { DiffStatsResponse } from "../../../proto/gen/gitaly/DiffStatsResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { chunkedAsync } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
@@ -10,7 +8,7 @@ import { ignoredSpaces } from "./ignored-space.ts";
 
 /** DiffStats: how many lines of each file differ between two commits. */
 export function diffStats(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: DiffStatsRequest__Output, call: CallContext): AsyncGenerator<DiffStatsResponse> {
+  return async function* (request: RequestOf<"DiffStats">, call: CallContext): AsyncGenerator<ResponseOf<"DiffStats">> {
     const name = targetRepository(request.repository, deps.storageNames);
     // A missing repository takes precedence over other errors.
     await using version = await openForRead(deps, name, call);

@@ -1,11 +1,9 @@
 import { CodedError, runInSlices, type Steps, toByteString } from "../../../base/index.ts";
 import { type ChangeStatus, type Comparison, changedFiles, type FileOfComparison, mapAhead } from "../../../operations/read/index.ts";
 import type { ChangedPaths } from "../../../proto/gen/gitaly/ChangedPaths.ts";
-import type { FindChangedPathsRequest__Output } from "../../../proto/gen/gitaly/FindChangedPathsRequest.ts";
-import type { FindChangedPathsResponse } from "../../../proto/gen/gitaly/FindChangedPathsResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -14,7 +12,7 @@ import { statusNames } from "./status-names.ts";
 
 /** FindChangedPaths: the files that differ between trees, or between commits and their parents. */
 export function findChangedPaths(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: FindChangedPathsRequest__Output, call: CallContext): AsyncGenerator<FindChangedPathsResponse> {
+  return async function* (request: RequestOf<"FindChangedPaths">, call: CallContext): AsyncGenerator<ResponseOf<"FindChangedPaths">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const requested = await runInSlices(requestedComparisons(request), call.signal);
     const statuses = statusesOf(request);
@@ -42,7 +40,7 @@ type RequestedComparison =
   | { readonly commits: readonly RequestedRevision[] };
 
 /** Errors: `invalid_argument`. */
-function* requestedComparisons({ commits, requests }: FindChangedPathsRequest__Output): Steps<readonly RequestedComparison[]> {
+function* requestedComparisons({ commits, requests }: RequestOf<"FindChangedPaths">): Steps<readonly RequestedComparison[]> {
   if (commits.length > 0 && requests.length > 0) throw new CodedError("invalid_argument", "cannot specify both commits and requests");
   const requested: RequestedComparison[] = [];
   for (const revision of commits) {
@@ -70,7 +68,7 @@ function* requestedComparisons({ commits, requests }: FindChangedPathsRequest__O
 }
 
 /** Errors: `invalid_argument`. */
-function statusesOf({ diffFilters }: FindChangedPathsRequest__Output): readonly ChangeStatus[] {
+function statusesOf({ diffFilters }: RequestOf<"FindChangedPaths">): readonly ChangeStatus[] {
   const wanted = new Set<string | number>(diffFilters.map((filter) => String(filter).replace(/^DIFF_STATUS_/, "")));
   const statuses = (Object.keys(statusNames) as ChangeStatus[]).filter((status) => wanted.delete(statusNames[status]));
   if (wanted.size > 0) throw new CodedError("invalid_argument", "invalid diff filter requested");

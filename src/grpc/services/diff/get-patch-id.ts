@@ -1,15 +1,13 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
 import { type PatchSide, patchId, splitRevisionPath } from "../../../operations/read/index.ts";
-import type { GetPatchIDRequest__Output } from "../../../proto/gen/gitaly/GetPatchIDRequest.ts";
-import type { GetPatchIDResponse } from "../../../proto/gen/gitaly/GetPatchIDResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** GetPatchID: the patch id of the diff between two revisions, or between two files as `REVISION:PATH`. Equal changes have equal ids. */
 export function getPatchId(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: GetPatchIDRequest__Output, call: CallContext): Promise<GetPatchIDResponse> => {
+  return async (request: RequestOf<"GetPatchID">, call: CallContext): Promise<ResponseOf<"GetPatchID">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = [request.oldRevision, request.newRevision].map((revision) => revision.toString("latin1"));
     if (revisions[0] === "") throw new CodedError("invalid_argument", "empty OldRevision");

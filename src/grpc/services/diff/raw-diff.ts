@@ -1,15 +1,13 @@
 import { streamRawDiff } from "../../../operations/read/index.ts";
-import type { RawDiffRequest__Output } from "../../../proto/gen/gitaly/RawDiffRequest.ts";
-import type { RawDiffResponse } from "../../../proto/gen/gitaly/RawDiffResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { dataMessages } from "../smart-http/byte-messages.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
 
 /** RawDiff: the text that `git diff` shows for two commits. */
 export function rawDiff(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: RawDiffRequest__Output, call: CallContext): AsyncGenerator<RawDiffResponse> {
+  return async function* (request: RequestOf<"RawDiff">, call: CallContext): AsyncGenerator<ResponseOf<"RawDiff">> {
     const name = targetRepository(request.repository, deps.storageNames);
     checkCompared(request);
     await using version = await openForRead(deps, name, call);

@@ -1,8 +1,6 @@
 import { CodedError } from "../../../base/index.ts";
-import type { CreateObjectPoolRequest__Output } from "../../../proto/gen/gitaly/CreateObjectPoolRequest.ts";
-import type { CreateObjectPoolResponse } from "../../../proto/gen/gitaly/CreateObjectPoolResponse.ts";
 import { defaultHead } from "../../../refs/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { awaitCreation } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -10,7 +8,7 @@ import { poolName } from "./pool-name.ts";
 
 /** CreateObjectPool: creates a pool with the branches and tags of its origin. In a cluster the pool is empty. */
 export function createObjectPool(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
-  return async (request: CreateObjectPoolRequest__Output, call: CallContext): Promise<CreateObjectPoolResponse> => {
+  return async (request: RequestOf<"CreateObjectPool">, call: CallContext): Promise<ResponseOf<"CreateObjectPool">> => {
     if (!request.origin) throw new CodedError("invalid_argument", "no origin repository");
     const pool = poolName(request.objectPool, deps.storageNames);
     const origin = targetRepository(request.origin, deps.storageNames);

@@ -1,14 +1,12 @@
 import { CodedError } from "../../../base/index.ts";
-import type { DeleteObjectPoolRequest__Output } from "../../../proto/gen/gitaly/DeleteObjectPoolRequest.ts";
-import type { DeleteObjectPoolResponse } from "../../../proto/gen/gitaly/DeleteObjectPoolResponse.ts";
-import type { CallContext } from "../../server/index.ts";
+import type { CallContext, RequestOf, ResponseOf } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { poolName } from "./pool-name.ts";
 
 /** DeleteObjectPool: removes a pool, if it exists. */
 export function deleteObjectPool(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
-  return async (request: DeleteObjectPoolRequest__Output, call: CallContext): Promise<DeleteObjectPoolResponse> => {
+  return async (request: RequestOf<"DeleteObjectPool">, call: CallContext): Promise<ResponseOf<"DeleteObjectPool">> => {
     const pool = poolName(request.objectPool, deps.storageNames);
     await deps
       .repositories()

@@ -1,16 +1,14 @@
 import { CodedError, forEachInSlices, type RepositoryName } from "../../../base/index.ts";
 import { missingHistory } from "../../../operations/write/index.ts";
-import type { FetchIntoObjectPoolRequest__Output } from "../../../proto/gen/gitaly/FetchIntoObjectPoolRequest.ts";
-import type { FetchIntoObjectPoolResponse } from "../../../proto/gen/gitaly/FetchIntoObjectPoolResponse.ts";
 import { zeroOid } from "../../../refs/index.ts";
 import { type Repositories, type RepositoryVersion, type WantedRef, writeRefs } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkPoolFor, poolName } from "./pool-name.ts";
 
 /** FetchIntoObjectPool: mirrors the refs of the origin below `refs/remotes/origin/`. In a cluster the pool stays empty. */
 export function fetchIntoObjectPool(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: FetchIntoObjectPoolRequest__Output, call: CallContext): Promise<FetchIntoObjectPoolResponse> => {
+  return async (request: RequestOf<"FetchIntoObjectPool">, call: CallContext): Promise<ResponseOf<"FetchIntoObjectPool">> => {
     if (!request.origin) throw new CodedError("invalid_argument", "origin is empty");
     const pool = poolName(request.objectPool, deps.storageNames);
     const origin = targetRepository(request.origin, deps.storageNames);

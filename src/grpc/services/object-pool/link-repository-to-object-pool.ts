@@ -1,12 +1,10 @@
-import type { LinkRepositoryToObjectPoolRequest__Output } from "../../../proto/gen/gitaly/LinkRepositoryToObjectPoolRequest.ts";
-import type { LinkRepositoryToObjectPoolResponse } from "../../../proto/gen/gitaly/LinkRepositoryToObjectPoolResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkPoolFor, poolName } from "./pool-name.ts";
 
 /** LinkRepositoryToObjectPool: makes a repository a member of a pool. */
 export function linkRepositoryToObjectPool(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: LinkRepositoryToObjectPoolRequest__Output, call: CallContext): Promise<LinkRepositoryToObjectPoolResponse> => {
+  return async (request: RequestOf<"LinkRepositoryToObjectPool">, call: CallContext): Promise<ResponseOf<"LinkRepositoryToObjectPool">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const pool = poolName(request.objectPool, deps.storageNames);
     await checkPoolFor(deps.repositories(), pool, name, call.signal);

@@ -1,10 +1,8 @@
 import { CodedError, toByteString } from "../../../base/index.ts";
 import { applyPatches, Draft, PatchRefused } from "../../../operations/write/index.ts";
-import type { UserApplyPatchRequest__Output } from "../../../proto/gen/gitaly/UserApplyPatchRequest.ts";
-import type { UserApplyPatchResponse } from "../../../proto/gen/gitaly/UserApplyPatchResponse.ts";
 import { isZeroOid, zeroOid } from "../../../refs/index.ts";
 import { HooksRefused, pushRef, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { checkRequired } from "../check-required.ts";
@@ -20,7 +18,7 @@ const noBytes = Buffer.alloc(0);
 
 /** UserApplyPatch: commits mailed patches to a branch, which is created from the default branch if it does not exist. */
 export function userApplyPatch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (requests: AsyncIterable<UserApplyPatchRequest__Output>, call: CallContext): Promise<UserApplyPatchResponse> => {
+  return async (requests: AsyncIterable<RequestOf<"UserApplyPatch">>, call: CallContext): Promise<ResponseOf<"UserApplyPatch">> => {
     const { signal } = call;
     const messages = requests[Symbol.asyncIterator]();
     const first = await messages.next();

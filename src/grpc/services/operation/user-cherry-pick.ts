@@ -1,7 +1,5 @@
 import { authorOf, pickCommit } from "../../../operations/write/index.ts";
-import type { UserCherryPickRequest__Output } from "../../../proto/gen/gitaly/UserCherryPickRequest.ts";
-import type { UserCherryPickResponse } from "../../../proto/gen/gitaly/UserCherryPickResponse.ts";
-import { type CallContext, DetailedError } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { type ApplyRules, applyCommit } from "./apply-commit.ts";
 import { hookText } from "./refusal-error.ts";
@@ -22,7 +20,7 @@ const rules: Omit<ApplyRules, "make"> = {
 
 /** UserCherryPick: applies the changes of a commit to a branch. */
 export function userCherryPick(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage" | "lfs">) {
-  return async (request: UserCherryPickRequest__Output, call: CallContext): Promise<UserCherryPickResponse> => {
+  return async (request: RequestOf<"UserCherryPick">, call: CallContext): Promise<ResponseOf<"UserCherryPick">> => {
     const [name, email] = [request.commitAuthorName.toString("latin1"), request.commitAuthorEmail.toString("latin1")];
     const make: ApplyRules["make"] = (draft, pick, signal) => {
       const author = name && email ? { name, email, date: pick.committer.date } : authorOf(pick.picked);

@@ -1,11 +1,9 @@
 import { CodedError, displayText, trimBytes } from "../../../base/index.ts";
 import { AttributeRefused, commitFiles, Draft, type FileProblem, FileRefused, NewContents } from "../../../operations/write/index.ts";
 import type { IndexError } from "../../../proto/gen/gitaly/IndexError.ts";
-import type { UserCommitFilesRequest__Output } from "../../../proto/gen/gitaly/UserCommitFilesRequest.ts";
 import type { UserCommitFilesRequestHeader__Output } from "../../../proto/gen/gitaly/UserCommitFilesRequestHeader.ts";
-import type { UserCommitFilesResponse } from "../../../proto/gen/gitaly/UserCommitFilesResponse.ts";
 import { isZeroOid } from "../../../refs/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { checkRequired } from "../check-required.ts";
@@ -42,7 +40,7 @@ const fileProblems: Readonly<Record<Exclude<FileProblem, OtherProblem>, readonly
 
 /** UserCommitFiles: commits file changes to a branch, which is created if needed. */
 export function userCommitFiles(deps: Deps) {
-  return async (requests: AsyncIterable<UserCommitFilesRequest__Output>, call: CallContext): Promise<UserCommitFilesResponse> => {
+  return async (requests: AsyncIterable<RequestOf<"UserCommitFiles">>, call: CallContext): Promise<ResponseOf<"UserCommitFiles">> => {
     const { signal } = call;
     const messages = requests[Symbol.asyncIterator]();
     const first = await messages.next();

@@ -1,10 +1,8 @@
 import { CodedError } from "../../../base/index.ts";
 import { readMailmap } from "../../../operations/read/index.ts";
-import type { UserCreateBranchRequest__Output } from "../../../proto/gen/gitaly/UserCreateBranchRequest.ts";
-import type { UserCreateBranchResponse } from "../../../proto/gen/gitaly/UserCreateBranchResponse.ts";
 import { zeroOid } from "../../../refs/index.ts";
 import { pushRef } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { parseCommit } from "../commit/parse-commit.ts";
@@ -16,7 +14,7 @@ const refusalFormat = { type: "gitaly.UserCreateBranchError", hook: "creation de
 
 /** UserCreateBranch: creates a branch at the commit that a revision names. */
 export function userCreateBranch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (request: UserCreateBranchRequest__Output, call: CallContext): Promise<UserCreateBranchResponse> => {
+  return async (request: RequestOf<"UserCreateBranch">, call: CallContext): Promise<ResponseOf<"UserCreateBranch">> => {
     const { repository, branchName, user, startPoint } = request;
     const { signal } = call;
     const name = targetRepository(repository, deps.storageNames);

@@ -2,11 +2,9 @@ import { type ByteString, CodedError, displayText } from "../../../base/index.ts
 import { type NewObject, type ObjectInfo, objectIdOf } from "../../../git/index.ts";
 import { readMailmap, splitRevisionPath } from "../../../operations/read/index.ts";
 import type { Tag } from "../../../proto/gen/gitaly/Tag.ts";
-import type { UserCreateTagRequest__Output } from "../../../proto/gen/gitaly/UserCreateTagRequest.ts";
-import type { UserCreateTagResponse } from "../../../proto/gen/gitaly/UserCreateTagResponse.ts";
 import { checkRevision, isRefName, zeroOid } from "../../../refs/index.ts";
 import { pushRef, RefRefused, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { parseCommit } from "../commit/parse-commit.ts";
@@ -30,7 +28,7 @@ const maxMessageBytes = 10 * 1024;
 
 /** UserCreateTag: creates a tag at any object. The tag is annotated if there is a message. */
 export function userCreateTag(deps: Deps) {
-  return async (request: UserCreateTagRequest__Output, call: CallContext): Promise<UserCreateTagResponse> => {
+  return async (request: RequestOf<"UserCreateTag">, call: CallContext): Promise<ResponseOf<"UserCreateTag">> => {
     const { user, message } = request;
     const { signal } = call;
     check(request);
@@ -62,7 +60,7 @@ export function userCreateTag(deps: Deps) {
   };
 }
 
-function check({ tagName, user, targetRevision, message }: UserCreateTagRequest__Output): void {
+function check({ tagName, user, targetRevision, message }: RequestOf<"UserCreateTag">): void {
   if (tagName.length === 0) throw new CodedError("invalid_argument", "empty tag name");
   try {
     checkRevision(tagName.toString("latin1"));

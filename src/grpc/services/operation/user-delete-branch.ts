@@ -1,9 +1,7 @@
 import { CodedError } from "../../../base/index.ts";
-import type { UserDeleteBranchRequest__Output } from "../../../proto/gen/gitaly/UserDeleteBranchRequest.ts";
-import type { UserDeleteBranchResponse } from "../../../proto/gen/gitaly/UserDeleteBranchResponse.ts";
 import { zeroOid } from "../../../refs/index.ts";
 import { pushRef } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { quoted } from "../quoted.ts";
@@ -22,7 +20,7 @@ const refusalFormat = {
 
 /** UserDeleteBranch: deletes a branch, even the one that HEAD points at. */
 export function userDeleteBranch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (request: UserDeleteBranchRequest__Output, call: CallContext): Promise<UserDeleteBranchResponse> => {
+  return async (request: RequestOf<"UserDeleteBranch">, call: CallContext): Promise<ResponseOf<"UserDeleteBranch">> => {
     const { repository, user } = request;
     const branch = request.branchName.toString("latin1");
     const name = targetRepository(repository, deps.storageNames);

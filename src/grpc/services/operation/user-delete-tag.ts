@@ -1,9 +1,7 @@
 import { CodedError, displayText } from "../../../base/index.ts";
-import type { UserDeleteTagRequest__Output } from "../../../proto/gen/gitaly/UserDeleteTagRequest.ts";
-import type { UserDeleteTagResponse } from "../../../proto/gen/gitaly/UserDeleteTagResponse.ts";
 import { zeroOid } from "../../../refs/index.ts";
 import { HooksRefused, pushRef } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -12,7 +10,7 @@ import { hookText, toRefusalError } from "./refusal-error.ts";
 
 /** UserDeleteTag: deletes a tag. */
 export function userDeleteTag(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (request: UserDeleteTagRequest__Output, call: CallContext): Promise<UserDeleteTagResponse> => {
+  return async (request: RequestOf<"UserDeleteTag">, call: CallContext): Promise<ResponseOf<"UserDeleteTag">> => {
     const { repository, user } = request;
     const tagName = request.tagName.toString("latin1");
     const name = targetRepository(repository, deps.storageNames);

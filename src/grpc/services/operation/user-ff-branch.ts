@@ -1,9 +1,7 @@
 import { CodedError } from "../../../base/index.ts";
 import { isAncestor } from "../../../operations/read/index.ts";
-import type { UserFFBranchRequest__Output } from "../../../proto/gen/gitaly/UserFFBranchRequest.ts";
-import type { UserFFBranchResponse } from "../../../proto/gen/gitaly/UserFFBranchResponse.ts";
 import { pushRef } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { checkRequired } from "../check-required.ts";
@@ -23,7 +21,7 @@ const refusalFormat = {
 
 /** UserFFBranch: fast-forwards a branch to a commit. */
 export function userFFBranch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (request: UserFFBranchRequest__Output, call: CallContext): Promise<UserFFBranchResponse> => {
+  return async (request: RequestOf<"UserFFBranch">, call: CallContext): Promise<ResponseOf<"UserFFBranch">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     checkRequired(request, { branch: "empty branch name", user: "empty user", commitId: "empty commit id" });
     const { user, commitId, expectedOldOid: expected } = request;

@@ -1,9 +1,7 @@
 import { CodedError } from "../../../base/index.ts";
 import { Draft, MergeConflict, mergeCommits } from "../../../operations/write/index.ts";
-import type { UserMergeBranchRequest__Output } from "../../../proto/gen/gitaly/UserMergeBranchRequest.ts";
-import type { UserMergeBranchResponse } from "../../../proto/gen/gitaly/UserMergeBranchResponse.ts";
 import { pushRef, type RepositoryWrite } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { checkRequired } from "../check-required.ts";
@@ -21,9 +19,9 @@ const refusalFormat = { type, gitlab: "", hook: "", others: "target update: ", i
 /** UserMergeBranch: merges a commit into a branch. The client gets the merge commit's id, then confirms the branch update. */
 export function userMergeBranch(deps: Deps) {
   return async function* (
-    requests: AsyncIterable<UserMergeBranchRequest__Output>,
+    requests: AsyncIterable<RequestOf<"UserMergeBranch">>,
     call: CallContext,
-  ): AsyncGenerator<UserMergeBranchResponse> {
+  ): AsyncGenerator<ResponseOf<"UserMergeBranch">> {
     const { signal } = call;
     const messages = requests[Symbol.asyncIterator]();
     const request = await nextMessage(messages);

@@ -1,8 +1,6 @@
 import { CodedError, displayText } from "../../../base/index.ts";
 import { Draft, MergeConflict, mergeCommits } from "../../../operations/write/index.ts";
-import type { UserMergeToRefRequest__Output } from "../../../proto/gen/gitaly/UserMergeToRefRequest.ts";
-import type { UserMergeToRefResponse } from "../../../proto/gen/gitaly/UserMergeToRefResponse.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { checkRequired } from "../check-required.ts";
@@ -14,7 +12,7 @@ const problem = "Invalid merge source";
 
 /** UserMergeToRef: merges two commits and force-updates a ref below `refs/merge-requests` to the result. No hooks run. */
 export function userMergeToRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">) {
-  return async (request: UserMergeToRefRequest__Output, call: CallContext): Promise<UserMergeToRefResponse> => {
+  return async (request: RequestOf<"UserMergeToRef">, call: CallContext): Promise<ResponseOf<"UserMergeToRef">> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
     const firstParent = request.firstParentRef.length > 0 ? request.firstParentRef : request.branch;

@@ -1,11 +1,9 @@
 import { CodedError, toByteString } from "../../../base/index.ts";
 import { mergeBase } from "../../../operations/read/index.ts";
 import { Draft, RebaseConflict, rebaseCommits } from "../../../operations/write/index.ts";
-import type { UserRebaseConfirmableRequest__Output } from "../../../proto/gen/gitaly/UserRebaseConfirmableRequest.ts";
-import type { UserRebaseConfirmableResponse } from "../../../proto/gen/gitaly/UserRebaseConfirmableResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { HooksRefused, pushRef } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { checkRequired } from "../check-required.ts";
@@ -23,9 +21,9 @@ const type = "gitaly.UserRebaseConfirmableError";
 /** UserRebaseConfirmable: rebases a branch onto another one. The client gets the new tip's id, then confirms the branch update. */
 export function userRebaseConfirmable(deps: Deps) {
   return async function* (
-    requests: AsyncIterable<UserRebaseConfirmableRequest__Output>,
+    requests: AsyncIterable<RequestOf<"UserRebaseConfirmable">>,
     call: CallContext,
-  ): AsyncGenerator<UserRebaseConfirmableResponse> {
+  ): AsyncGenerator<ResponseOf<"UserRebaseConfirmable">> {
     const { signal } = call;
     const messages = requests[Symbol.asyncIterator]();
     const { header } = await nextMessage(messages);

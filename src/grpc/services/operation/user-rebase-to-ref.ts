@@ -1,8 +1,6 @@
 import { CodedError, displayText } from "../../../base/index.ts";
 import { Draft, RebaseConflict, rebaseCommits } from "../../../operations/write/index.ts";
-import type { UserRebaseToRefRequest__Output } from "../../../proto/gen/gitaly/UserRebaseToRefRequest.ts";
-import type { UserRebaseToRefResponse } from "../../../proto/gen/gitaly/UserRebaseToRefResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { checkRequired } from "../check-required.ts";
@@ -12,7 +10,7 @@ import { checkTargetRef, findSource, moveTargetRef, targetOldOid } from "./targe
 
 /** UserRebaseToRef: rebases commits onto another one, and points a ref below `refs/merge-requests` at the new tip. No hooks run. */
 export function userRebaseToRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (request: UserRebaseToRefRequest__Output, call: CallContext): Promise<UserRebaseToRefResponse> => {
+  return async (request: RequestOf<"UserRebaseToRef">, call: CallContext): Promise<ResponseOf<"UserRebaseToRef">> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
     checkRequired(request, {

@@ -1,7 +1,5 @@
 import { revertCommit } from "../../../operations/write/index.ts";
-import type { UserRevertRequest__Output } from "../../../proto/gen/gitaly/UserRevertRequest.ts";
-import type { UserRevertResponse } from "../../../proto/gen/gitaly/UserRevertResponse.ts";
-import type { CallContext } from "../../server/index.ts";
+import type { CallContext, RequestOf, ResponseOf } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { type ApplyRules, applyCommit } from "./apply-commit.ts";
 import { refusedByHook } from "./refusal-error.ts";
@@ -20,7 +18,7 @@ const rules: ApplyRules = {
 
 /** UserRevert: reverts a commit on a branch. */
 export function userRevert(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage" | "lfs">) {
-  return async (request: UserRevertRequest__Output, call: CallContext): Promise<UserRevertResponse> => {
+  return async (request: RequestOf<"UserRevert">, call: CallContext): Promise<ResponseOf<"UserRevert">> => {
     return { branchUpdate: await applyCommit(deps, request, call, rules) };
   };
 }

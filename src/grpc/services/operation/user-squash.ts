@@ -1,9 +1,7 @@
 import { CodedError } from "../../../base/index.ts";
 import { Draft, MergeConflict, mergeCommits } from "../../../operations/write/index.ts";
-import type { UserSquashRequest__Output } from "../../../proto/gen/gitaly/UserSquashRequest.ts";
-import type { UserSquashResponse } from "../../../proto/gen/gitaly/UserSquashResponse.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { checkRequired } from "../check-required.ts";
@@ -16,7 +14,7 @@ const newline = 0x0a;
 
 /** UserSquash: squashes a range of commits into one. The commit is unreachable, so it lasts only until the repository is pruned. */
 export function userSquash(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">) {
-  return async (request: UserSquashRequest__Output, call: CallContext): Promise<UserSquashResponse> => {
+  return async (request: RequestOf<"UserSquash">, call: CallContext): Promise<ResponseOf<"UserSquash">> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
     checkRequired(request, { user: "empty User" });

@@ -1,9 +1,7 @@
 import { CodedError, displayText } from "../../../base/index.ts";
-import type { UserUpdateBranchRequest__Output } from "../../../proto/gen/gitaly/UserUpdateBranchRequest.ts";
-import type { UserUpdateBranchResponse } from "../../../proto/gen/gitaly/UserUpdateBranchResponse.ts";
 import type { ObjectFormat } from "../../../refs/index.ts";
 import { HooksRefused, pushRef, RefRefused } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { objectIdProblem } from "../object-id.ts";
@@ -12,7 +10,7 @@ import { hookText } from "./refusal-error.ts";
 
 /** UserUpdateBranch: updates a branch from one commit to any other. The all-zero id means "no branch". */
 export function userUpdateBranch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (request: UserUpdateBranchRequest__Output, call: CallContext): Promise<UserUpdateBranchResponse> => {
+  return async (request: RequestOf<"UserUpdateBranch">, call: CallContext): Promise<ResponseOf<"UserUpdateBranch">> => {
     const { repository, branchName, user, newrev, oldrev } = request;
     const name = targetRepository(repository, deps.storageNames);
     if (!user) throw new CodedError("invalid_argument", "empty user");

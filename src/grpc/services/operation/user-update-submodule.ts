@@ -1,9 +1,7 @@
 import { CodedError, displayText, toByteString } from "../../../base/index.ts";
 import { commitFiles, FileRefused } from "../../../operations/write/index.ts";
 import type { PathError } from "../../../proto/gen/gitaly/PathError.ts";
-import type { UserUpdateSubmoduleRequest__Output } from "../../../proto/gen/gitaly/UserUpdateSubmoduleRequest.ts";
-import type { UserUpdateSubmoduleResponse } from "../../../proto/gen/gitaly/UserUpdateSubmoduleResponse.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
 import { checkRequired } from "../check-required.ts";
@@ -19,7 +17,7 @@ const refusalFormat = { type, hook: "", others: "updating ref with hooks: ", isB
 
 /** UserUpdateSubmodule: commits a new commit id for a submodule. The submodule's own repository is not accessed. */
 export function userUpdateSubmodule(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (request: UserUpdateSubmoduleRequest__Output, call: CallContext): Promise<UserUpdateSubmoduleResponse> => {
+  return async (request: RequestOf<"UserUpdateSubmodule">, call: CallContext): Promise<ResponseOf<"UserUpdateSubmodule">> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
     checkRequired(request, { user: "empty User", commitSha: "empty CommitSha" });

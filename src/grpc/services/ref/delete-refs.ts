@@ -1,9 +1,7 @@
 import { type ByteString, CodedError, forEachInSlices } from "../../../base/index.ts";
-import type { DeleteRefsRequest__Output } from "../../../proto/gen/gitaly/DeleteRefsRequest.ts";
-import type { DeleteRefsResponse } from "../../../proto/gen/gitaly/DeleteRefsResponse.ts";
 import { checkRevision, zeroOid } from "../../../refs/index.ts";
 import { RefRefused, type RepositoryVersion, type WantedRef, writeRefs } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { tryAgainMessage } from "../ref-problem-texts.ts";
@@ -16,7 +14,7 @@ const maxKeptPrefixes = 256;
  * DeleteRefs: atomically deletes the named refs, or all but those with certain prefixes. No hooks run, and missing refs are not an error.
  */
 export function deleteRefs(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (request: DeleteRefsRequest__Output, call: CallContext): Promise<DeleteRefsResponse> => {
+  return async (request: RequestOf<"DeleteRefs">, call: CallContext): Promise<ResponseOf<"DeleteRefs">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const refs = await byteStrings(request.refs);
     const exceptPrefixes = await byteStrings(request.exceptWithPrefix);

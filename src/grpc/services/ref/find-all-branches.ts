@@ -1,9 +1,7 @@
 import { compileRefPattern, refsMergedInto, selectRefs } from "../../../operations/read/index.ts";
-import type { FindAllBranchesRequest__Output } from "../../../proto/gen/gitaly/FindAllBranchesRequest.ts";
-import type { FindAllBranchesResponse } from "../../../proto/gen/gitaly/FindAllBranchesResponse.ts";
 import type { RefEntry } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
 import { checkPatternSizes } from "./check-pattern-sizes.ts";
@@ -11,7 +9,7 @@ import { defaultBranch } from "./default-branch.ts";
 
 /** FindAllBranches: local and remote branches with their commits; on request only those that are merged into the default branch. */
 export function findAllBranches(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: FindAllBranchesRequest__Output, call: CallContext): AsyncGenerator<FindAllBranchesResponse> {
+  return async function* (request: RequestOf<"FindAllBranches">, call: CallContext): AsyncGenerator<ResponseOf<"FindAllBranches">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const wanted = request.mergedOnly ? request.mergedBranches.map((pattern) => pattern.toString("latin1")).filter(Boolean) : [];
     checkPatternSizes(wanted, "merged_branches");

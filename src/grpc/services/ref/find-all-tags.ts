@@ -1,24 +1,22 @@
 import { CodedError } from "../../../base/index.ts";
 import { type RefOrder, sortRefs } from "../../../operations/read/index.ts";
-import type { FindAllTagsRequest__Output } from "../../../proto/gen/gitaly/FindAllTagsRequest.ts";
-import type { FindAllTagsResponse } from "../../../proto/gen/gitaly/FindAllTagsResponse.ts";
 import type { Tag } from "../../../proto/gen/gitaly/Tag.ts";
 import { listRefs, type RefEntry } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { chunkedBatches } from "../chunked.ts";
 import { commitBytes } from "../commit/commit-groups.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { readTags } from "./read-tags.ts";
 import { paginateRefs, seekToPage, takeRefPage } from "./ref-page.ts";
 
-type SortKey = NonNullable<FindAllTagsRequest__Output["sortBy"]>["key"];
+type SortKey = NonNullable<RequestOf<"FindAllTags">["sortBy"]>["key"];
 const orders: Readonly<Record<SortKey, RefOrder["by"]>> = { REFNAME: "name", VERSION_REFNAME: "version", CREATORDATE: "creator" };
 const overheadBytes = 512;
 
 /** FindAllTags: the tags with their messages and commits, sorted by name, version or date. */
 export function findAllTags(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: FindAllTagsRequest__Output, call: CallContext): AsyncGenerator<FindAllTagsResponse> {
+  return async function* (request: RequestOf<"FindAllTags">, call: CallContext): AsyncGenerator<ResponseOf<"FindAllTags">> {
     const name = targetRepository(request.repository, deps.storageNames);
     checkSort(request.sortBy);
     await using version = await openForRead(deps, name, call);
@@ -28,7 +26,7 @@ export function findAllTags(deps: Pick<ServicesDeps, "repositories" | "storageNa
 }
 
 /** Refuses an order that the .proto file does not define: the decoder keeps its number. */
-function checkSort(sortBy: FindAllTagsRequest__Output["sortBy"]): void {
+function checkSort(sortBy: RequestOf<"FindAllTags">["sortBy"]): void {
   for (const part of ["key", "direction"] as const) {
     if (typeof sortBy?.[part] === "number") throw new CodedError("invalid_argument", `unsupported sorting ${part}: ${sortBy[part]}`);
   }
@@ -36,7 +34,7 @@ function checkSort(sortBy: FindAllTagsRequest__Output["sortBy"]): void {
 
 async function pageOf(
   version: RepositoryVersion,
-  { sortBy, paginationParams }: FindAllTagsRequest__Output,
+  { sortBy, paginationParams }: RequestOf<"FindAllTags">,
   signal: AbortSignal,
 ): Promise<readonly RefEntry[]> {
   const descending = sortBy?.direction === "DESCENDING";

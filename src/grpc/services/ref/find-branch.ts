@@ -1,16 +1,14 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
 import { compileRefPattern, selectRefs } from "../../../operations/read/index.ts";
-import type { FindBranchRequest__Output } from "../../../proto/gen/gitaly/FindBranchRequest.ts";
-import type { FindBranchResponse } from "../../../proto/gen/gitaly/FindBranchResponse.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
 
 /** FindBranch: a branch, by its short name, with its commit. The response is empty if there is no such branch. */
 export function findBranch(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: FindBranchRequest__Output, call: CallContext): Promise<FindBranchResponse> => {
+  return async (request: RequestOf<"FindBranch">, call: CallContext): Promise<ResponseOf<"FindBranch">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.name.length === 0) throw new CodedError("invalid_argument", "Branch name cannot be empty");
     await using version = await openForRead(deps, name, call);

@@ -1,7 +1,5 @@
-import type { FindDefaultBranchNameRequest__Output } from "../../../proto/gen/gitaly/FindDefaultBranchNameRequest.ts";
-import type { FindDefaultBranchNameResponse } from "../../../proto/gen/gitaly/FindDefaultBranchNameResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { defaultBranch } from "./default-branch.ts";
 
@@ -10,7 +8,7 @@ import { defaultBranch } from "./default-branch.ts";
  * branch, or an empty name.
  */
 export function findDefaultBranchName(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: FindDefaultBranchNameRequest__Output, call: CallContext): Promise<FindDefaultBranchNameResponse> => {
+  return async (request: RequestOf<"FindDefaultBranchName">, call: CallContext): Promise<ResponseOf<"FindDefaultBranchName">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call);
     const branch = request.headOnly ? version.head : defaultBranch(version);

@@ -1,10 +1,8 @@
 import type { ByteString } from "../../../base/index.ts";
 import { compileRefPattern, selectRefs, sortRefs } from "../../../operations/read/index.ts";
-import type { FindLocalBranchesRequest__Output } from "../../../proto/gen/gitaly/FindLocalBranchesRequest.ts";
-import type { FindLocalBranchesResponse } from "../../../proto/gen/gitaly/FindLocalBranchesResponse.ts";
 import type { RefEntry } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
@@ -14,7 +12,7 @@ import { pageTokenErrorPrefix, paginateRefs, seekToPage, takeRefPage } from "./r
 
 /** FindLocalBranches: the branches with their commits, by name or by the date of the commit. */
 export function findLocalBranches(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: FindLocalBranchesRequest__Output, call: CallContext): AsyncGenerator<FindLocalBranchesResponse> {
+  return async function* (request: RequestOf<"FindLocalBranches">, call: CallContext): AsyncGenerator<ResponseOf<"FindLocalBranches">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const excluded = request.excludePatterns.map((pattern) => pattern.toString("latin1"));
     checkPatternSizes(excluded, "exclude_patterns");
@@ -31,7 +29,7 @@ export function findLocalBranches(deps: Pick<ServicesDeps, "repositories" | "sto
 
 async function pageOf(
   version: RepositoryVersion,
-  { sortBy, paginationParams }: FindLocalBranchesRequest__Output,
+  { sortBy, paginationParams }: RequestOf<"FindLocalBranches">,
   excluded: readonly ByteString[],
   signal: AbortSignal,
 ): Promise<readonly RefEntry[]> {

@@ -1,10 +1,8 @@
 import { CodedError, displayText, toByteString } from "../../../base/index.ts";
 import { compileRefPattern, type RefOrder, selectRefs, sortRefs } from "../../../operations/read/index.ts";
-import type { FindRefsByOIDRequest__Output } from "../../../proto/gen/gitaly/FindRefsByOIDRequest.ts";
-import type { FindRefsByOIDResponse } from "../../../proto/gen/gitaly/FindRefsByOIDResponse.ts";
 import { checkRevision, oidLength, type RefEntry } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkPatternSizes } from "./check-pattern-sizes.ts";
 
@@ -20,7 +18,7 @@ const orders: ReadonlyMap<string, RefOrder["by"]> = new Map([
 
 /** FindRefsByOID: the full names of the refs that point at an object, directly or through an annotated tag. */
 export function findRefsByOid(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: FindRefsByOIDRequest__Output, call: CallContext): Promise<FindRefsByOIDResponse> => {
+  return async (request: RequestOf<"FindRefsByOID">, call: CallContext): Promise<ResponseOf<"FindRefsByOID">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.oid === "") throw new CodedError("invalid_argument", "empty Oid");
     const revision = toByteString(request.oid);

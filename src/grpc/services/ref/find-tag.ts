@@ -1,14 +1,12 @@
 import { CodedError } from "../../../base/index.ts";
-import type { FindTagRequest__Output } from "../../../proto/gen/gitaly/FindTagRequest.ts";
-import type { FindTagResponse } from "../../../proto/gen/gitaly/FindTagResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { readTags } from "./read-tags.ts";
 
 /** FindTag: one tag, with its message and its commit. */
 export function findTag(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: FindTagRequest__Output, call: CallContext): Promise<FindTagResponse> => {
+  return async (request: RequestOf<"FindTag">, call: CallContext): Promise<ResponseOf<"FindTag">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.tagName.length === 0) throw new CodedError("invalid_argument", "tag name is empty");
     const refName = `refs/tags/${request.tagName.toString("latin1")}`;

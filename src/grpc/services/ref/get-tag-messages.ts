@@ -1,17 +1,15 @@
 import { CodedError } from "../../../base/index.ts";
 import { objectHeaders, readObjects } from "../../../operations/read/index.ts";
-import type { GetTagMessagesRequest__Output } from "../../../proto/gen/gitaly/GetTagMessagesRequest.ts";
-import type { GetTagMessagesResponse } from "../../../proto/gen/gitaly/GetTagMessagesResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { splitBytes } from "../split-bytes.ts";
 
 /** GetTagMessages: for each annotated tag a message with its id, followed by the full text in chunks. */
 export function getTagMessages(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: GetTagMessagesRequest__Output, call: CallContext): AsyncGenerator<GetTagMessagesResponse> {
+  return async function* (request: RequestOf<"GetTagMessages">, call: CallContext): AsyncGenerator<ResponseOf<"GetTagMessages">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const tagIds = await byteStrings(request.tagIds, checkRevision);
     await using version = await openForRead(deps, name, call);

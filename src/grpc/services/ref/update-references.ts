@@ -1,9 +1,7 @@
 import { type ByteString, CodedError, forEachInSlices, type MemoryReservation, type RepositoryName } from "../../../base/index.ts";
-import type { UpdateReferencesRequest__Output } from "../../../proto/gen/gitaly/UpdateReferencesRequest.ts";
-import type { UpdateReferencesResponse } from "../../../proto/gen/gitaly/UpdateReferencesResponse.ts";
 import { isRefName, isZeroOid, type ObjectFormat, type RefSnapshot, refNameExcess } from "../../../refs/index.ts";
 import { RefRefused, type WantedRef, writeRefs } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { objectIdProblem } from "../object-id.ts";
 import { refProblemTexts, tryAgainMessage } from "../ref-problem-texts.ts";
@@ -28,7 +26,7 @@ const rules: readonly (readonly [RegExp, string])[] = [
 ];
 
 type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "memory">;
-type Update = UpdateReferencesRequest__Output["updates"][number];
+type Update = RequestOf<"UpdateReferences">["updates"][number];
 
 /** The same limit as for a push. */
 const maxUpdates = 100_000;
@@ -39,7 +37,7 @@ const errorType = "gitaly.UpdateReferencesError";
 
 /** UpdateReferences: atomically creates, updates and deletes refs. No hooks run. */
 export function updateReferences(deps: Deps) {
-  return async (requests: AsyncIterable<UpdateReferencesRequest__Output>, call: CallContext): Promise<UpdateReferencesResponse> => {
+  return async (requests: AsyncIterable<RequestOf<"UpdateReferences">>, call: CallContext): Promise<ResponseOf<"UpdateReferences">> => {
     using memory = deps.memory?.reserve();
     const { name, wanted } = await readUpdates(deps, requests, memory, call.signal);
     await writeRefs(deps.repositories(), name, (base) => withCheckedNames(base, wanted), call.signal, call.caller).catch(throwGitalyError);
@@ -50,7 +48,7 @@ export function updateReferences(deps: Deps) {
 
 async function readUpdates(
   { repositories, storageNames }: Deps,
-  requests: AsyncIterable<UpdateReferencesRequest__Output>,
+  requests: AsyncIterable<RequestOf<"UpdateReferences">>,
   memory: MemoryReservation | undefined,
   signal: AbortSignal,
 ): Promise<{ readonly name: RepositoryName; readonly wanted: readonly WantedRef[] }> {

@@ -1,15 +1,13 @@
 import { CodedError } from "../../../base/index.ts";
-import type { FindRemoteRepositoryRequest__Output } from "../../../proto/gen/gitaly/FindRemoteRepositoryRequest.ts";
-import type { FindRemoteRepositoryResponse } from "../../../proto/gen/gitaly/FindRemoteRepositoryResponse.ts";
-import type { CallContext } from "../../server/index.ts";
+import type { CallContext, RequestOf, ResponseOf } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** FindRemoteRepository: whether a URL points at a repository with a HEAD. */
 export function findRemoteRepository(deps: Pick<ServicesDeps, "openRemote">) {
   return async (
-    { remote: url, resolvedAddress }: FindRemoteRepositoryRequest__Output,
+    { remote: url, resolvedAddress }: RequestOf<"FindRemoteRepository">,
     { signal }: CallContext,
-  ): Promise<FindRemoteRepositoryResponse> => {
+  ): Promise<ResponseOf<"FindRemoteRepository">> => {
     if (url === "") throw new CodedError("invalid_argument", "empty remote can't be checked.");
     await using session = await deps.openRemote({ url, resolvedAddress }, { objectFormat: "sha1" }, signal);
     try {

@@ -1,13 +1,11 @@
 import { CodedError, displayText } from "../../../base/index.ts";
-import type { FindRemoteRootRefRequest__Output } from "../../../proto/gen/gitaly/FindRemoteRootRefRequest.ts";
-import type { FindRemoteRootRefResponse } from "../../../proto/gen/gitaly/FindRemoteRootRefResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { withoutNotFound } from "./remote-of.ts";
 
 /** FindRemoteRootRef: the name of a remote's default branch. */
 export function findRemoteRootRef(deps: Pick<ServicesDeps, "openRemote" | "storageNames">) {
-  return async (request: FindRemoteRootRefRequest__Output, { signal }: CallContext): Promise<FindRemoteRootRefResponse> => {
+  return async (request: RequestOf<"FindRemoteRootRef">, { signal }: CallContext): Promise<ResponseOf<"FindRemoteRootRef">> => {
     const { remoteUrl: url, httpAuthorizationHeader: authorization, resolvedAddress } = request;
     if (url === "") throw new CodedError("invalid_argument", "missing remote URL");
     targetRepository(request.repository, deps.storageNames);

@@ -1,13 +1,11 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
-import type { UpdateRemoteMirrorRequest__Output } from "../../../proto/gen/gitaly/UpdateRemoteMirrorRequest.ts";
-import type { UpdateRemoteMirrorResponse } from "../../../proto/gen/gitaly/UpdateRemoteMirrorResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { nextMessage } from "../operation/next-message.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { planMirror } from "./mirror-plan.ts";
 import { remoteOf, withoutNotFound } from "./remote-of.ts";
 
-type Request = UpdateRemoteMirrorRequest__Output;
+type Request = RequestOf<"UpdateRemoteMirror">;
 
 /** Git hosts limit the number of refs per push. */
 const refsPerPush = 10;
@@ -16,7 +14,7 @@ const maxPatternBytes = 4 * 1024 ** 2;
 
 /** UpdateRemoteMirror: pushes the branches and tags of a repository to a remote. */
 export function updateRemoteMirror(deps: Pick<ServicesDeps, "repositories" | "openRemote" | "storageNames">) {
-  return async (requests: AsyncIterable<Request>, { signal }: CallContext): Promise<UpdateRemoteMirrorResponse> => {
+  return async (requests: AsyncIterable<Request>, { signal }: CallContext): Promise<ResponseOf<"UpdateRemoteMirror">> => {
     const messages = requests[Symbol.asyncIterator]();
     const first = await nextMessage(messages);
     const name = targetRepository(first.repository, deps.storageNames);

@@ -1,9 +1,7 @@
 import { createHash } from "node:crypto";
 import { CodedError, forEachInSlices } from "../../../base/index.ts";
-import type { CalculateChecksumRequest__Output } from "../../../proto/gen/gitaly/CalculateChecksumRequest.ts";
-import type { CalculateChecksumResponse } from "../../../proto/gen/gitaly/CalculateChecksumResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** As in Gitaly, the pattern is not anchored. */
@@ -11,7 +9,7 @@ const checksumRefs = /HEAD|refs\/(?:heads|tags|keep-around|merge-requests|enviro
 
 /** CalculateChecksum: Gitaly's checksum of the refs, the XOR of the SHA-1 digests of `git show-ref --head` lines. */
 export function calculateChecksum(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: CalculateChecksumRequest__Output, call: CallContext): Promise<CalculateChecksumResponse> => {
+  return async (request: RequestOf<"CalculateChecksum">, call: CallContext): Promise<ResponseOf<"CalculateChecksum">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call).catch((cause: unknown) => {
       // Rails recognizes an invalid repository by DATA_LOSS.

@@ -1,7 +1,5 @@
 import { CodedError, nextSlice } from "../../../base/index.ts";
-import type { CreateBundleFromRefListRequest__Output } from "../../../proto/gen/gitaly/CreateBundleFromRefListRequest.ts";
-import type { CreateBundleFromRefListResponse } from "../../../proto/gen/gitaly/CreateBundleFromRefListResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { bundleMessages } from "./bundle-messages.ts";
@@ -11,9 +9,9 @@ const linesPerChunk = 4096;
 /** CreateBundleFromRefList: a git bundle of the refs that the messages name, excluding the history of those that start with `^`. */
 export function createBundleFromRefList(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (
-    requests: AsyncIterable<CreateBundleFromRefListRequest__Output>,
+    requests: AsyncIterable<RequestOf<"CreateBundleFromRefList">>,
     call: CallContext,
-  ): AsyncGenerator<CreateBundleFromRefListResponse> {
+  ): AsyncGenerator<ResponseOf<"CreateBundleFromRefList">> {
     const messages = requests[Symbol.asyncIterator]();
     const first = await messages.next();
     if (first.done) throw new CodedError("invalid_argument", "no request message");
@@ -23,8 +21,8 @@ export function createBundleFromRefList(deps: Pick<ServicesDeps, "repositories" 
 }
 
 async function* linesOf(
-  first: CreateBundleFromRefListRequest__Output,
-  messages: AsyncIterator<CreateBundleFromRefListRequest__Output>,
+  first: RequestOf<"CreateBundleFromRefList">,
+  messages: AsyncIterator<RequestOf<"CreateBundleFromRefList">>,
 ): AsyncGenerator<Uint8Array> {
   for (let item: typeof first | undefined = first; item; item = (await messages.next()).value) {
     const lines = await byteStrings(item.patterns);

@@ -1,8 +1,6 @@
 import { CodedError, type RepositoryName } from "../../../base/index.ts";
-import type { CreateForkRequest__Output } from "../../../proto/gen/gitaly/CreateForkRequest.ts";
-import type { CreateForkResponse } from "../../../proto/gen/gitaly/CreateForkResponse.ts";
 import { contentOf, createReplica, type ForkOptions } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { awaitCreation } from "../error-prefix.ts";
 import { expiryOf } from "../expiry.ts";
@@ -13,7 +11,7 @@ type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "open
 
 /** CreateFork: creates a repository with the branches and tags of another one, which may be on a server in `gitaly-servers`. */
 export function createFork(deps: Deps) {
-  return async (request: CreateForkRequest__Output, call: CallContext): Promise<CreateForkResponse> => {
+  return async (request: RequestOf<"CreateFork">, call: CallContext): Promise<ResponseOf<"CreateFork">> => {
     const target = targetRepository(request.repository, deps.storageNames);
     if (!request.sourceRepository) throw new CodedError("invalid_argument", "source_repository is not set");
     const foreign = foreignName(call, request.sourceRepository, deps.storageNames);

@@ -1,7 +1,5 @@
-import type { CreateRepositoryFromBundleRequest__Output } from "../../../proto/gen/gitaly/CreateRepositoryFromBundleRequest.ts";
-import type { CreateRepositoryFromBundleResponse } from "../../../proto/gen/gitaly/CreateRepositoryFromBundleResponse.ts";
 import { createFromBundle } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { programCallerOf } from "../caller-of.ts";
 import { awaitCreation } from "../error-prefix.ts";
@@ -12,9 +10,9 @@ import type { ServicesDeps } from "../services-deps.ts";
 /** CreateRepositoryFromBundle: creates a repository with the refs and objects of a git bundle. */
 export function createRepositoryFromBundle(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "memory">) {
   return async (
-    requests: AsyncIterable<CreateRepositoryFromBundleRequest__Output>,
+    requests: AsyncIterable<RequestOf<"CreateRepositoryFromBundle">>,
     call: CallContext,
-  ): Promise<CreateRepositoryFromBundleResponse> => {
+  ): Promise<ResponseOf<"CreateRepositoryFromBundle">> => {
     const { first, body } = await openBody(requests, ({ data }) => data);
     const name = targetRepository(first.repository, deps.storageNames);
     using memory = deps.memory?.reserve();

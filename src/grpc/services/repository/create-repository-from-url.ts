@@ -1,8 +1,6 @@
 import { CodedError } from "../../../base/index.ts";
-import type { CreateRepositoryFromURLRequest__Output } from "../../../proto/gen/gitaly/CreateRepositoryFromURLRequest.ts";
-import type { CreateRepositoryFromURLResponse } from "../../../proto/gen/gitaly/CreateRepositoryFromURLResponse.ts";
 import { createFromRemote } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { programCallerOf } from "../caller-of.ts";
 import { awaitCreation } from "../error-prefix.ts";
@@ -10,7 +8,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 
 /** CreateRepositoryFromURL: creates a repository as a clone of a remote one. */
 export function createRepositoryFromUrl(deps: Pick<ServicesDeps, "repositories" | "openRemote" | "clock" | "storageNames">) {
-  return async (request: CreateRepositoryFromURLRequest__Output, call: CallContext): Promise<CreateRepositoryFromURLResponse> => {
+  return async (request: RequestOf<"CreateRepositoryFromURL">, call: CallContext): Promise<ResponseOf<"CreateRepositoryFromURL">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const { url, httpAuthorizationHeader: authorization, resolvedAddress } = request;
     if (url === "") throw new CodedError("invalid_argument", "empty Url");

@@ -1,9 +1,7 @@
 import { CodedError } from "../../../base/index.ts";
-import type { CreateRepositoryRequest__Output } from "../../../proto/gen/gitaly/CreateRepositoryRequest.ts";
-import type { CreateRepositoryResponse } from "../../../proto/gen/gitaly/CreateRepositoryResponse.ts";
 import type { ObjectFormat__Output } from "../../../proto/gen/gitaly/ObjectFormat.ts";
 import type { ObjectFormat } from "../../../refs/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { branchHead } from "../branch-head.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { awaitCreation } from "../error-prefix.ts";
@@ -23,7 +21,7 @@ const objectFormats: Readonly<Partial<Record<ObjectFormat__Output | number, Obje
  * branches sets it.
  */
 export function createRepository(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (request: CreateRepositoryRequest__Output, call: CallContext): Promise<CreateRepositoryResponse> => {
+  return async (request: RequestOf<"CreateRepository">, call: CallContext): Promise<ResponseOf<"CreateRepository">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const head = branchHead(request.defaultBranch);
     const objectFormat = objectFormats[request.objectFormat];

@@ -1,9 +1,7 @@
 import { CodedError, startDeadline } from "../../../base/index.ts";
-import type { FetchRemoteRequest__Output } from "../../../proto/gen/gitaly/FetchRemoteRequest.ts";
-import type { FetchRemoteResponse } from "../../../proto/gen/gitaly/FetchRemoteResponse.ts";
 import { isZeroOid } from "../../../refs/index.ts";
 import { fetchRemote as fetchInto } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { programCallerOf } from "../caller-of.ts";
 import { remoteOf, withoutNotFound } from "../remote/remote-of.ts";
@@ -17,7 +15,7 @@ const namedRefspecs: ReadonlyMap<string, string> = new Map([
 
 /** FetchRemote: updates refs from a remote repository. No hooks run. */
 export function fetchRemote(deps: Pick<ServicesDeps, "repositories" | "openRemote" | "clock" | "storageNames">) {
-  return async (request: FetchRemoteRequest__Output, call: CallContext): Promise<FetchRemoteResponse> => {
+  return async (request: RequestOf<"FetchRemote">, call: CallContext): Promise<ResponseOf<"FetchRemote">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const { remoteParams, force, noPrune, noTags, timeout } = request;
     if (!remoteParams) throw new CodedError("invalid_argument", "missing remote params");

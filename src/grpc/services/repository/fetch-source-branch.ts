@@ -1,10 +1,8 @@
 import { CodedError } from "../../../base/index.ts";
 import { Draft } from "../../../operations/write/index.ts";
-import type { FetchSourceBranchRequest__Output } from "../../../proto/gen/gitaly/FetchSourceBranchRequest.ts";
-import type { FetchSourceBranchResponse } from "../../../proto/gen/gitaly/FetchSourceBranchResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { RefRefused, writeRefs } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { expectedOldOid } from "../operation/expected-old-oid.ts";
 import { fetchStart } from "../operation/fetch-start.ts";
@@ -15,7 +13,7 @@ type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "open
 
 /** FetchSourceBranch: fetches a branch of another repository into a ref. No hooks run. */
 export function fetchSourceBranch(deps: Deps) {
-  return async (request: FetchSourceBranchRequest__Output, call: CallContext): Promise<FetchSourceBranchResponse> => {
+  return async (request: RequestOf<"FetchSourceBranch">, call: CallContext): Promise<ResponseOf<"FetchSourceBranch">> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
     const [branch, ref] = [request.sourceBranch, request.targetRef].map((bytes) => bytes.toString("latin1")) as [string, string];

@@ -1,9 +1,7 @@
 import { displayText } from "../../../base/index.ts";
 import { findLicense as find, LicenseTexts } from "../../../operations/read/index.ts";
-import type { FindLicenseRequest__Output } from "../../../proto/gen/gitaly/FindLicenseRequest.ts";
-import type { FindLicenseResponse } from "../../../proto/gen/gitaly/FindLicenseResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** License nicknames by SPDX id. */
@@ -21,7 +19,7 @@ const nicknames: Readonly<Partial<Record<string, string>>> = {
 /** FindLicense: the license of the default branch. The response is empty if no file there is named like one. */
 export function findLicense(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   const texts = new LicenseTexts();
-  return async (request: FindLicenseRequest__Output, call: CallContext): Promise<FindLicenseResponse> => {
+  return async (request: RequestOf<"FindLicense">, call: CallContext): Promise<ResponseOf<"FindLicense">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call);
     const found = await find(version, texts, call.signal);

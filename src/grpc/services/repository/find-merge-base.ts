@@ -1,10 +1,8 @@
 import { CodedError } from "../../../base/index.ts";
 import { mergeBase } from "../../../operations/read/index.ts";
-import type { FindMergeBaseRequest__Output } from "../../../proto/gen/gitaly/FindMergeBaseRequest.ts";
-import type { FindMergeBaseResponse } from "../../../proto/gen/gitaly/FindMergeBaseResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** Git compares each commit with all others. */
@@ -12,7 +10,7 @@ const maxRevisions = 1024;
 
 /** FindMergeBase: the best common ancestor of commits. The id is empty if they have none, or if a revision names no commit. */
 export function findMergeBase(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: FindMergeBaseRequest__Output, call: CallContext): Promise<FindMergeBaseResponse> => {
+  return async (request: RequestOf<"FindMergeBase">, call: CallContext): Promise<ResponseOf<"FindMergeBase">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = request.revisions.map((revision) => revision.toString("latin1"));
     if (revisions.length < 2) throw new CodedError("invalid_argument", "at least 2 revisions are required");

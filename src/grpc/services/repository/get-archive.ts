@@ -1,11 +1,9 @@
 import { posix } from "node:path";
 import { type ByteString, CodedError, mapInSlices, toByteString } from "../../../base/index.ts";
 import { type ArchiveOptions, archive } from "../../../operations/read/index.ts";
-import type { GetArchiveRequest__Output } from "../../../proto/gen/gitaly/GetArchiveRequest.ts";
-import type { GetArchiveResponse } from "../../../proto/gen/gitaly/GetArchiveResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -21,7 +19,7 @@ const formats: Readonly<Partial<Record<string | number, ArchiveOptions["format"]
 
 /** GetArchive: the files of a commit, or some of them, as an archive. */
 export function getArchive(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "openLfsObject">) {
-  return async function* (request: GetArchiveRequest__Output, call: CallContext): AsyncGenerator<GetArchiveResponse> {
+  return async function* (request: RequestOf<"GetArchive">, call: CallContext): AsyncGenerator<ResponseOf<"GetArchive">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const format = formats[request.format];
     const path = cleanPath(request.path.toString("latin1"));
@@ -66,7 +64,7 @@ async function resolveSelection(
     path,
     exclude,
     request,
-  }: { readonly path: ByteString; readonly exclude: readonly ByteString[]; readonly request: GetArchiveRequest__Output },
+  }: { readonly path: ByteString; readonly exclude: readonly ByteString[]; readonly request: RequestOf<"GetArchive"> },
   signal: AbortSignal,
 ): Promise<PathSelection & { readonly oid: string }> {
   const isRoot = path === ".";

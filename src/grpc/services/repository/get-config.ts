@@ -1,13 +1,11 @@
-import type { GetConfigRequest__Output } from "../../../proto/gen/gitaly/GetConfigRequest.ts";
-import type { GetConfigResponse } from "../../../proto/gen/gitaly/GetConfigResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { splitBytes } from "../split-bytes.ts";
 
 /** GetConfig: the repository's `config` file. In a cluster, that of a new repository. */
 export function getConfig(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: GetConfigRequest__Output, call: CallContext): AsyncGenerator<GetConfigResponse> {
+  return async function* (request: RequestOf<"GetConfig">, call: CallContext): AsyncGenerator<ResponseOf<"GetConfig">> {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call);
     for (const data of splitBytes(Buffer.from(await version.config(call.signal), "latin1"))) yield { data };

@@ -1,14 +1,12 @@
 import { readBlob } from "../../../operations/read/index.ts";
-import type { GetInfoAttributesRequest__Output } from "../../../proto/gen/gitaly/GetInfoAttributesRequest.ts";
-import type { GetInfoAttributesResponse } from "../../../proto/gen/gitaly/GetInfoAttributesResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { splitBytes } from "../split-bytes.ts";
 
 /** GetInfoAttributes: the `.gitattributes` file of HEAD, or one empty message. */
 export function getInfoAttributes(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: GetInfoAttributesRequest__Output, call: CallContext): AsyncGenerator<GetInfoAttributesResponse> {
+  return async function* (request: RequestOf<"GetInfoAttributes">, call: CallContext): AsyncGenerator<ResponseOf<"GetInfoAttributes">> {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call);
     const file = await version.describeObject("HEAD", { path: ".gitattributes" }, call.signal);

@@ -1,8 +1,6 @@
 import { CodedError } from "../../../base/index.ts";
-import type { ObjectFormatRequest__Output } from "../../../proto/gen/gitaly/ObjectFormatRequest.ts";
-import type { ObjectFormatResponse } from "../../../proto/gen/gitaly/ObjectFormatResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -10,7 +8,7 @@ const formats = { sha1: "OBJECT_FORMAT_SHA1", sha256: "OBJECT_FORMAT_SHA256" } a
 
 /** ObjectFormat: the hash function of the repository's object ids. */
 export function objectFormat(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: ObjectFormatRequest__Output, call: CallContext): Promise<ObjectFormatResponse> => {
+  return async (request: RequestOf<"ObjectFormat">, call: CallContext): Promise<ResponseOf<"ObjectFormat">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call).catch((error: unknown) => {
       // Other RPCs return FAILED_PRECONDITION here. This one returns the same error as Gitaly.

@@ -1,10 +1,8 @@
 import { CodedError, type RepositoryName } from "../../../base/index.ts";
 import { readHookArchive } from "../../../operations/read/index.ts";
 import { allPointers } from "../../../operations/write/index.ts";
-import type { ReplicateRepositoryRequest__Output } from "../../../proto/gen/gitaly/ReplicateRepositoryRequest.ts";
-import type { ReplicateRepositoryResponse } from "../../../proto/gen/gitaly/ReplicateRepositoryResponse.ts";
 import { contentOf, replicate } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { programCallerOf } from "../caller-of.ts";
 import { remoteName } from "../other-storage.ts";
@@ -14,7 +12,7 @@ type Deps = Pick<ServicesDeps, "repositories" | "openStorage" | "clock" | "stora
 
 /** ReplicateRepository: makes a repository a copy of one in another storage, whose server the metadata `gitaly-servers` names. */
 export function replicateRepository(deps: Deps) {
-  return async (request: ReplicateRepositoryRequest__Output, call: CallContext): Promise<ReplicateRepositoryResponse> => {
+  return async (request: RequestOf<"ReplicateRepository">, call: CallContext): Promise<ResponseOf<"ReplicateRepository">> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
     if (!request.source) throw new CodedError("invalid_argument", "source repository cannot be empty");

@@ -1,12 +1,10 @@
-import type { RepositoryInfoRequest__Output } from "../../../proto/gen/gitaly/RepositoryInfoRequest.ts";
-import type { RepositoryInfoResponse } from "../../../proto/gen/gitaly/RepositoryInfoResponse.ts";
 import { isObjectPool, openForRead, totalBytes } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** RepositoryInfo: the sizes and counts of a repository's objects and refs. */
 export function repositoryInfo(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: RepositoryInfoRequest__Output, call: CallContext): Promise<RepositoryInfoResponse> => {
+  return async (request: RequestOf<"RepositoryInfo">, call: CallContext): Promise<ResponseOf<"RepositoryInfo">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call);
     const { sizeBytes, packs, loose, refs, alternates } = await version.layout(call.signal);

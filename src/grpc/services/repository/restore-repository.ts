@@ -1,7 +1,5 @@
 import { restoreBackup } from "../../../backup/index.ts";
-import type { RestoreRepositoryRequest__Output } from "../../../proto/gen/gitaly/RestoreRepositoryRequest.ts";
-import type { RestoreRepositoryResponse } from "../../../proto/gen/gitaly/RestoreRepositoryResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { backupLocation, sinkFor } from "../backup/backup-location.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { programCallerOf } from "../caller-of.ts";
@@ -10,7 +8,7 @@ import { checkReferenceBackend } from "./reference-backend.ts";
 
 /** RestoreRepository: restores a backup from the node's `backup.go_cloud_url`. */
 export function restoreRepository(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "backupSink" | "logger">) {
-  return async (request: RestoreRepositoryRequest__Output, call: CallContext): Promise<RestoreRepositoryResponse> => {
+  return async (request: RequestOf<"RestoreRepository">, call: CallContext): Promise<ResponseOf<"RestoreRepository">> => {
     const sink = sinkFor(deps, "restore repository");
     const name = targetRepository(request.repository, deps.storageNames);
     checkReferenceBackend(request.referenceBackend);

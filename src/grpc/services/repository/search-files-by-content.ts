@@ -1,10 +1,8 @@
 import { posix } from "node:path";
 import { type ByteString, CodedError, toByteString } from "../../../base/index.ts";
 import { limitMatches, searchContent } from "../../../operations/read/index.ts";
-import type { SearchFilesByContentRequest__Output } from "../../../proto/gen/gitaly/SearchFilesByContentRequest.ts";
-import type { SearchFilesByContentResponse } from "../../../proto/gen/gitaly/SearchFilesByContentResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { dataMessages } from "../smart-http/byte-messages.ts";
@@ -20,7 +18,10 @@ const maxBufferedBytes = 64 * 1024 ** 2;
 
 /** SearchFilesByContent: the lines of a revision that match a regular expression, with two lines of context. */
 export function searchFilesByContent(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: SearchFilesByContentRequest__Output, call: CallContext): AsyncGenerator<SearchFilesByContentResponse> {
+  return async function* (
+    request: RequestOf<"SearchFilesByContent">,
+    call: CallContext,
+  ): AsyncGenerator<ResponseOf<"SearchFilesByContent">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const displayName = checkSearch(request);
     const pattern = toByteString(request.query);

@@ -1,10 +1,8 @@
 import { RE2JS, RE2JSException } from "re2js";
 import { CodedError, toByteString } from "../../../base/index.ts";
 import { walkTree } from "../../../operations/read/index.ts";
-import type { SearchFilesByNameRequest__Output } from "../../../proto/gen/gitaly/SearchFilesByNameRequest.ts";
-import type { SearchFilesByNameResponse } from "../../../proto/gen/gitaly/SearchFilesByNameResponse.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { chunkedAsync } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkSearch } from "./check-search.ts";
@@ -15,7 +13,7 @@ const maxFilterBytes = 1000;
  * SearchFilesByName: the files at or below the path `query` that match the regular expression `filter`. Without any, one empty message.
  */
 export function searchFilesByName(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: SearchFilesByNameRequest__Output, call: CallContext): AsyncGenerator<SearchFilesByNameResponse> {
+  return async function* (request: RequestOf<"SearchFilesByName">, call: CallContext): AsyncGenerator<ResponseOf<"SearchFilesByName">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = checkSearch(request);
     const filter = request.filter === "" ? undefined : compileFilter(request.filter);
@@ -34,7 +32,7 @@ export function searchFilesByName(deps: Pick<ServicesDeps, "repositories" | "sto
 async function* matchingFiles(
   version: RepositoryVersion,
   treeOid: string,
-  { query, offset, limit }: SearchFilesByNameRequest__Output,
+  { query, offset, limit }: RequestOf<"SearchFilesByName">,
   filter: RE2JS | undefined,
   signal: AbortSignal,
 ): AsyncGenerator<Buffer> {

@@ -1,15 +1,13 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
-import type { WriteRefRequest__Output } from "../../../proto/gen/gitaly/WriteRefRequest.ts";
-import type { WriteRefResponse } from "../../../proto/gen/gitaly/WriteRefResponse.ts";
 import { checkRevision, isRefName } from "../../../refs/index.ts";
 import { writeRef as write } from "../../../repository/index.ts";
-import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** WriteRef: updates a ref, or points HEAD at another branch. No hooks run. An all-zero new revision deletes the ref. */
 export function writeRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
-  return async (request: WriteRefRequest__Output, call: CallContext): Promise<WriteRefResponse> => {
+  return async (request: RequestOf<"WriteRef">, call: CallContext): Promise<ResponseOf<"WriteRef">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const ref = parseRevision("ref", request.ref);
     const newRevision = parseRevision("revision", request.revision);

@@ -1,12 +1,12 @@
 import type { BigIntStatsFs } from "node:fs";
 import { mkdir, statfs } from "node:fs/promises";
 import { CodedError } from "../../../base/index.ts";
-import type { DiskStatisticsResponse } from "../../../proto/gen/gitaly/DiskStatisticsResponse.ts";
+import type { ResponseOf } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** DiskStatistics: free and used bytes of the local disk behind each storage. */
 export function diskStatistics(deps: Pick<ServicesDeps, "repositories" | "standalone">) {
-  return async (): Promise<DiskStatisticsResponse> => ({
+  return async (): Promise<ResponseOf<"DiskStatistics">> => ({
     storageStatuses: await Promise.all(
       deps.repositories().storages.map(async ({ name, directory }) => {
         const disk = await diskOf(directory, deps.standalone).catch((cause: unknown) => {

@@ -1,9 +1,9 @@
-import type { ServerInfoResponse } from "../../../proto/gen/gitaly/ServerInfoResponse.ts";
+import type { ResponseOf } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** ServerInfo: versions, and whether each storage is readable and writable. */
 export function serverInfo(deps: Pick<ServicesDeps, "node" | "storageNames" | "view" | "gitalyVersion">) {
-  return async (): Promise<ServerInfoResponse> => {
+  return async (): Promise<ResponseOf<"ServerInfo">> => {
     const storages = deps.node.storageStatuses();
     const statuses = deps.storageNames.map((storageName) => {
       const storage = storages.find(({ name }) => name === storageName);

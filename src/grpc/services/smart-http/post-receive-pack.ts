@@ -1,7 +1,5 @@
 import { CodedError } from "../../../base/index.ts";
-import type { PostReceivePackRequest__Output } from "../../../proto/gen/gitaly/PostReceivePackRequest.ts";
-import type { PostReceivePackResponse } from "../../../proto/gen/gitaly/PostReceivePackResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { refsToHide } from "../hidden-refs.ts";
 import { bodyAfterFirst, firstMessage } from "../request-body.ts";
@@ -9,14 +7,14 @@ import type { ServicesDeps } from "../services-deps.ts";
 import { dataMessages } from "./byte-messages.ts";
 import { checkGitConfigOptions } from "./git-config-options.ts";
 
-const dataOf = ({ data }: PostReceivePackRequest__Output) => data;
+const dataOf = ({ data }: RequestOf<"PostReceivePack">) => data;
 
 /** PostReceivePack: the same as `POST git-receive-pack`, with the request and the response as streams of messages. */
 export function postReceivePack(deps: Pick<ServicesDeps, "storageNames" | "smartHttp" | "repositories" | "clock">) {
   return async function* (
-    requests: AsyncIterable<PostReceivePackRequest__Output>,
+    requests: AsyncIterable<RequestOf<"PostReceivePack">>,
     call: CallContext,
-  ): AsyncGenerator<PostReceivePackResponse> {
+  ): AsyncGenerator<ResponseOf<"PostReceivePack">> {
     const messages = requests[Symbol.asyncIterator]();
     const { repository, glId, glUsername, glRepository, gitConfigOptions, gitProtocol } = await firstMessage(messages, dataOf);
     if (glId === "") throw new CodedError("invalid_argument", "empty GlId");

@@ -1,8 +1,6 @@
 import { CodedError, linkSignals } from "../../../base/index.ts";
 import { Negotiation } from "../../../git/index.ts";
-import type { PostUploadPackWithSidechannelRequest__Output } from "../../../proto/gen/gitaly/PostUploadPackWithSidechannelRequest.ts";
-import type { PostUploadPackWithSidechannelResponse } from "../../../proto/gen/gitaly/PostUploadPackWithSidechannelResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { fetchVisibility } from "../hidden-refs.ts";
 import { negotiationMessage } from "../negotiation-message.ts";
 import type { InfoRefsDeps } from "./info-refs.ts";
@@ -10,9 +8,9 @@ import type { InfoRefsDeps } from "./info-refs.ts";
 /** PostUploadPackWithSidechannel: the same as `POST git-upload-pack`. The request and the response go through the sidechannel. */
 export function postUploadPackWithSidechannel(deps: InfoRefsDeps) {
   return async (
-    { repository, gitConfigOptions, gitProtocol }: PostUploadPackWithSidechannelRequest__Output,
+    { repository, gitConfigOptions, gitProtocol }: RequestOf<"PostUploadPackWithSidechannel">,
     call: CallContext,
-  ): Promise<PostUploadPackWithSidechannelResponse> => {
+  ): Promise<ResponseOf<"PostUploadPackWithSidechannel">> => {
     const name = targetRepository(repository, deps.storageNames);
     const visibility = fetchVisibility(repository, gitConfigOptions);
     using channel = await call.openSidechannel();

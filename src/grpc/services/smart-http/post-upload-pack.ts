@@ -1,19 +1,17 @@
-import type { PostUploadPackRequest__Output } from "../../../proto/gen/gitaly/PostUploadPackRequest.ts";
-import type { PostUploadPackResponse } from "../../../proto/gen/gitaly/PostUploadPackResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { fetchVisibility } from "../hidden-refs.ts";
 import { bodyAfterFirst, firstMessage } from "../request-body.ts";
 import { dataMessages } from "./byte-messages.ts";
 import type { InfoRefsDeps } from "./info-refs.ts";
 
-const dataOf = ({ data }: PostUploadPackRequest__Output) => data;
+const dataOf = ({ data }: RequestOf<"PostUploadPack">) => data;
 
 /** PostUploadPack: the same as `POST git-upload-pack`, with the request and the response as streams of messages. */
 export function postUploadPack(deps: InfoRefsDeps) {
   return async function* (
-    requests: AsyncIterable<PostUploadPackRequest__Output>,
+    requests: AsyncIterable<RequestOf<"PostUploadPack">>,
     call: CallContext,
-  ): AsyncGenerator<PostUploadPackResponse> {
+  ): AsyncGenerator<ResponseOf<"PostUploadPack">> {
     const messages = requests[Symbol.asyncIterator]();
     const { repository, gitConfigOptions, gitProtocol } = await firstMessage(messages, dataOf);
     const name = targetRepository(repository, deps.storageNames);

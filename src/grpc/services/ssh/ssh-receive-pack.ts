@@ -1,7 +1,5 @@
 import { CodedError } from "../../../base/index.ts";
-import type { SSHReceivePackRequest__Output } from "../../../proto/gen/gitaly/SSHReceivePackRequest.ts";
-import type { SSHReceivePackResponse } from "../../../proto/gen/gitaly/SSHReceivePackResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { refsToHide } from "../hidden-refs.ts";
 import { bodyAfterFirst, firstMessage } from "../request-body.ts";
@@ -10,14 +8,14 @@ import { checkGitConfigOptions } from "../smart-http/git-config-options.ts";
 import { programMessages } from "./program-messages.ts";
 import type { SshDeps } from "./ssh-upload-pack.ts";
 
-const stdinOf = ({ stdin }: SSHReceivePackRequest__Output) => stdin;
+const stdinOf = ({ stdin }: RequestOf<"SSHReceivePack">) => stdin;
 
 /** SSHReceivePack: a push over SSH, with both directions as streams of messages. */
 export function sshReceivePack(deps: SshDeps & Pick<ServicesDeps, "repositories" | "clock">) {
   return async function* (
-    requests: AsyncIterable<SSHReceivePackRequest__Output>,
+    requests: AsyncIterable<RequestOf<"SSHReceivePack">>,
     call: CallContext,
-  ): AsyncGenerator<SSHReceivePackResponse> {
+  ): AsyncGenerator<ResponseOf<"SSHReceivePack">> {
     const messages = requests[Symbol.asyncIterator]();
     const first = await firstMessage(messages, stdinOf, "non-empty data in first request");
     const { repository, glId, glUsername, glRepository, gitConfigOptions, gitProtocol } = first;

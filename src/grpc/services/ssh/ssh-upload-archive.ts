@@ -1,18 +1,16 @@
-import type { SSHUploadArchiveRequest__Output } from "../../../proto/gen/gitaly/SSHUploadArchiveRequest.ts";
-import type { SSHUploadArchiveResponse } from "../../../proto/gen/gitaly/SSHUploadArchiveResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { bodyAfterFirst, firstMessage } from "../request-body.ts";
 import { programMessages } from "./program-messages.ts";
 import type { SshDeps } from "./ssh-upload-pack.ts";
 
-const stdinOf = ({ stdin }: SSHUploadArchiveRequest__Output) => stdin;
+const stdinOf = ({ stdin }: RequestOf<"SSHUploadArchive">) => stdin;
 
 /** SSHUploadArchive: `git archive --remote` over SSH. */
 export function sshUploadArchive(deps: SshDeps) {
   return async function* (
-    requests: AsyncIterable<SSHUploadArchiveRequest__Output>,
+    requests: AsyncIterable<RequestOf<"SSHUploadArchive">>,
     call: CallContext,
-  ): AsyncGenerator<SSHUploadArchiveResponse> {
+  ): AsyncGenerator<ResponseOf<"SSHUploadArchive">> {
     const messages = requests[Symbol.asyncIterator]();
     const { repository } = await firstMessage(messages, stdinOf, "non-empty stdin in first request");
     const name = targetRepository(repository, deps.storageNames);

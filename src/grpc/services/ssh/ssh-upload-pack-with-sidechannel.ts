@@ -1,8 +1,6 @@
 import { linkSignals } from "../../../base/index.ts";
 import { Negotiation, sideBand } from "../../../git/index.ts";
-import type { SSHUploadPackWithSidechannelRequest__Output } from "../../../proto/gen/gitaly/SSHUploadPackWithSidechannelRequest.ts";
-import type { SSHUploadPackWithSidechannelResponse } from "../../../proto/gen/gitaly/SSHUploadPackWithSidechannelResponse.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { fetchVisibility } from "../hidden-refs.ts";
 import { negotiationMessage } from "../negotiation-message.ts";
 import { programFailure } from "./program-failure.ts";
@@ -13,9 +11,9 @@ const bands = { stdout: 1, stderr: 2 } as const;
 /** SSHUploadPackWithSidechannel: a fetch over SSH. The git protocol goes through the sidechannel. */
 export function sshUploadPackWithSidechannel(deps: SshDeps) {
   return async (
-    { repository, gitConfigOptions, gitProtocol }: SSHUploadPackWithSidechannelRequest__Output,
+    { repository, gitConfigOptions, gitProtocol }: RequestOf<"SSHUploadPackWithSidechannel">,
     call: CallContext,
-  ): Promise<SSHUploadPackWithSidechannelResponse> => {
+  ): Promise<ResponseOf<"SSHUploadPackWithSidechannel">> => {
     const name = targetRepository(repository, deps.storageNames);
     const visibility = fetchVisibility(repository, gitConfigOptions);
     using channel = await call.openSidechannel();
