@@ -16,7 +16,7 @@ import { BadPack } from "./unpack-problem.ts";
 export interface CheckRequest {
   /** An empty private directory for their objects. */
   readonly quarantineDir: string;
-  readonly pushes: readonly { readonly commands: readonly RefUpdate[]; readonly pack: WholePack | undefined }[];
+  readonly pushes: readonly { readonly commands: readonly RefUpdate[]; readonly pack: WholePack }[];
   /** Whether the repository is known to contain every object that its objects reference. This makes the check cheaper. */
   readonly complete: boolean;
 }
@@ -44,7 +44,7 @@ export async function checkTogether(
   const { objectFormat } = view;
   const indexer = new PackIndexer(quarantineDir, snapshot, deps.gate, deps.fsckFlags.strict);
   const { directories } = indexer;
-  const nonEmptyPacks = pushes.flatMap(({ pack }) => pack ?? []).filter(({ objectCount }) => objectCount > 0);
+  const nonEmptyPacks = pushes.map(({ pack }) => pack).filter(({ objectCount }) => objectCount > 0);
   await using connectivity = new Connectivity(deps.gate, directories);
   const indexed = await indexObjects(
     indexer,

@@ -45,6 +45,7 @@ export class PackIndexer {
 
   /** Indexes and checks the pack in `source`. Errors: `git_failed` if git refuses the pack; those of `source`. */
   async indexPack(source: AsyncIterator<Uint8Array>, options: IndexPackOptions): Promise<LocalPack> {
+    await this.prepare();
     const exit = await this.#indexStream(source, options);
     if (exit.code === 0) return { ...(await this.#received()), linksExist: true };
     const complete = exit.code === undefined || hasFsckFinding(exit.stderr) ? undefined : await this.#recoverRejectedPack();

@@ -1,3 +1,4 @@
+import { LRUCache } from "lru-cache";
 import { type Clock, CodedError, type Random, sharedAbortController } from "../../base/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
 import type { RepositoryCheck, RepositoryHousekeeping, StoredVersion } from "../../repository/index.ts";
@@ -34,6 +35,13 @@ const pauseMs = 100;
 
 /** How long a postponed repack waits. A push may remove the reason for it at any time. */
 const postponedMs = 10 * 60_000;
+
+/**
+ * If pushes arrive during a full repack, the next one waits this many times as long as it took, up to a limit. A stream of pushes would
+ * otherwise keep a small repository in one repack after the other.
+ */
+const restFactor = 20;
+const maxRestMs = 30_000;
 
 /** After this many steps, a compaction yields to other repositories. */
 const maxSteps = 10;
@@ -77,6 +85,8 @@ export class Compactor implements AsyncDisposable {
   readonly #running = new Map<string, Run>();
   /** Repositories that this node compacts without delay although it is not their first owner, which does not seem to see their calls. */
   readonly #takenOver = new Set<string>();
+  /** The earliest time for the next full repack of repositories that are being pushed to. */
+  readonly #restsUntilMs = new LRUCache<string, number>({ max: 1000 });
   /** The last result, human-readable. */
   #last = "";
   readonly #subscription: Disposable;
@@ -128,7 +138,9 @@ export class Compactor implements AsyncDisposable {
     }
     const { clock, random, rankOf } = this.#deps;
     const rank = this.#takenOver.has(path) ? 0 : rankOf(path);
-    const dueMs = clock.monotonic() + delayMs(rank, version, readsHistory(planCompaction(version)), random);
+    const canMerge = version.manyRefTables || planCompaction(version, { mayRepack: false }) !== undefined;
+    const fromMs = Math.max(clock.monotonic(), canMerge ? 0 : (this.#restsUntilMs.get(path) ?? 0));
+    const dueMs = fromMs + delayMs(rank, version, readsHistory(planCompaction(version)), random);
     if (task) {
       task.version = version;
       // After a failure, only work that needs no full repack is moved up.
@@ -218,14 +230,18 @@ export class Compactor implements AsyncDisposable {
   async #compact(path: string, task: Task, signal: AbortSignal): Promise<number | undefined> {
     const { clock, logger, random, housekeeping } = this.#deps;
     for (let step = 0; step < maxSteps; step++) {
+      // A step that began during that merge would lose its packs to it.
+      await this.#running.get(path)?.beside;
       const version = await housekeeping.look(path, signal);
       if (!version || !needsWork(version)) {
         // Another node has done it, so this node need not hurry the next time.
         if (step === 0) this.#takenOver.delete(path);
         return undefined;
       }
-      const plan = planCompaction(version, { mayRepack: clock.monotonic() >= task.repackAtMs });
-      if (!plan && !version.manyRefTables) return task.repackAtMs;
+      const startedMs = clock.monotonic();
+      const repackAtMs = Math.max(task.repackAtMs, this.#restsUntilMs.get(path) ?? 0);
+      const plan = planCompaction(version, { mayRepack: startedMs >= repackAtMs });
+      if (!plan && !version.manyRefTables) return repackAtMs;
       try {
         const result = await this.#step(version, plan, signal);
         if (!readsHistory(plan) || !result) continue;
@@ -233,6 +249,8 @@ export class Compactor implements AsyncDisposable {
         else if (result.packs.length > 0 && !result.packs.some(({ hasBitmap }) => hasBitmap))
           throw new CodedError("git_failed", "git made no pack with a bitmap");
         task.failures = 0;
+        const restMs = Math.min(maxRestMs, restFactor * (clock.monotonic() - startedMs));
+        if (plan?.kind === "repack" && result.packs.at(-1)?.hasBitmap === false) this.#restsUntilMs.set(path, clock.monotonic() + restMs);
       } catch (error) {
         if (!readsHistory(plan) || signal.aborted || CodedError.is(error, "repository_not_found")) throw error;
         // Small packs are still merged: a damaged object or a small disk must not make a repository unusable.

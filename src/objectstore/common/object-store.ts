@@ -126,6 +126,9 @@ export interface ObjectStore extends AsyncDisposable {
   /** The store's location, without credentials; for messages and logs. */
   readonly description: string;
 
+  /** The time of the fastest recent request. Unlike an average, it hardly grows when this node is busy. */
+  readonly latencyMs?: number | undefined;
+
   /** Why the last request failed; "" if it succeeded. For diagnostics only. */
   readonly lastError?: string;
 

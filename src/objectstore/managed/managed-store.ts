@@ -71,6 +71,10 @@ export class ManagedStore implements ObjectStore {
     this.#requests = new Requests(options, { ...deps, ping: (signal) => abortable(driver.get(clusterIdKey, 1024, signal), signal) });
   }
 
+  get latencyMs(): number {
+    return this.#requests.latencyMs;
+  }
+
   get lastError(): string {
     return this.#requests.lastError;
   }

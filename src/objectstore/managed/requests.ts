@@ -37,6 +37,9 @@ const silenceMs = 3000;
 /** A timer that fires later than this shows that this process stalled, and may not have read a response that has arrived. */
 const stallMs = 500;
 const probeAttempts = 6;
+/** The estimate of the latency may grow by this factor with each request, so that it follows a store that has become slower. */
+const latencyGrowth = 1.01;
+
 const silentStore = "the object store does not respond";
 
 /** Sends requests with deadlines, a concurrency limit, retries and metrics. */
@@ -49,6 +52,7 @@ export class Requests implements AsyncDisposable {
   readonly #sent: Counter;
   readonly #seconds: Histogram;
   readonly #upGauge: Gauge;
+  #latencyMs = Number.POSITIVE_INFINITY;
   #lastError = "";
   /** Whether `#lastError` says that the store is unreachable, so that any response clears it. */
   #isUnreachable = false;
@@ -76,6 +80,11 @@ export class Requests implements AsyncDisposable {
       "1 if the last request to the object store succeeded, else 0. An idle node sends one every 2 to 3 seconds.",
     );
     this.#upGauge.set(1);
+  }
+
+  /** See `ObjectStore.latencyMs`. */
+  get latencyMs(): number {
+    return this.#latencyMs;
   }
 
   /** Why the last request failed; "" if it succeeded. */
@@ -230,6 +239,7 @@ export class Requests implements AsyncDisposable {
       if (outcome !== "unknown") {
         this.#outage.noteResponse();
         this.noteResponse();
+        this.#latencyMs = Math.min(this.#respondedAtMs - startedMs, Math.max(1, this.#latencyMs) * latencyGrowth);
       }
       return result;
     } catch (error) {

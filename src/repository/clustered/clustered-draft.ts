@@ -1,3 +1,4 @@
+import type { Caller } from "../../base/index.ts";
 import type { VersionPin } from "../../cache/index.ts";
 import { initialHead, type RefResult } from "../../refs/index.ts";
 import type { PoolIncarnation } from "../../storage/index.ts";
@@ -7,7 +8,7 @@ import { originRules, type WriteRequest } from "../write/write-request.ts";
 import { ClusteredWrite, type ClusteredWriteDeps } from "./clustered-write.ts";
 import type { StoredCustomHooks } from "./stored-custom-hooks.ts";
 
-export interface ClusteredDraftDeps extends Omit<ClusteredWriteDeps, "batcher"> {
+export interface ClusteredDraftDeps extends ClusteredWriteDeps {
   readonly customHooks: Pick<StoredCustomHooks, "attach">;
 }
 
@@ -19,8 +20,8 @@ export class ClusteredDraft extends ClusteredWrite {
   #repoId: string | undefined;
 
   /** `lease` is that of `RepositoryStorage.draft`. */
-  constructor(lease: VersionPin, options: DraftOptions, deps: ClusteredDraftDeps) {
-    super(lease, { ...deps, batcher: undefined });
+  constructor(lease: VersionPin, options: DraftOptions, caller: Caller, deps: ClusteredDraftDeps) {
+    super(lease, { caller }, deps);
     this.#path = lease.generation.path;
     this.#options = options;
     this.#deps = deps;
@@ -30,9 +31,12 @@ export class ClusteredDraft extends ClusteredWrite {
     return this.#repoId;
   }
 
+  /** A repository that does not exist yet has no other writes. */
+  override async batch(): Promise<undefined> {}
+
   override async commit(push: WriteRequest, signal: AbortSignal): Promise<readonly RefResult[]> {
     const { commands, pack, origin, outbox } = push;
-    const { storage, cache, linkedPacks, customHooks, caller, onCommitted } = this.#deps;
+    const { storage, cache, linkedPacks, customHooks, onCommitted } = this.#deps;
     const { hooks = [], ...options } = this.#options;
     const { results, refs } = await initialRefs(commands, options.objectFormat);
     if (!refs) return results;
@@ -44,7 +48,7 @@ export class ClusteredDraft extends ClusteredWrite {
     await outbox?.written;
     const generation = await storage.create(
       this.#path,
-      { ...options, head, actor: caller?.user ?? "", content: { refs, packs, attach } },
+      { ...options, head, actor: this.caller.user, content: { refs, packs, attach } },
       signal,
     );
     this.#repoId = generation.repoId;

@@ -265,16 +265,21 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
       const local = made.unreachable ? [made.unreachable.pack, ...made.packs] : made.packs;
       // Before the generation exists, so that no reader on this node downloads what the node has made.
       let uploaded: readonly Pack[] | undefined;
+      const areLinked = linkedPacks.hasAll(base, made.aging ? base.packs : replaced);
+      const addLinked = (epoch: Generation) => {
+        for (const [i, pack] of (uploaded ?? []).entries()) {
+          // Reachable objects reference only reachable objects.
+          if ((areLinked && epoch.pruneEpoch === base.pruneEpoch) || made.packs[i]?.layer) linkedPacks.add(epoch, pack);
+        }
+      };
       const onUploaded = async (content: Pick<Generation, "packs" | "commitGraph">) => {
         uploaded ??= content.packs;
+        // A push that found unknown packs in the new generation would need a history walk, and so would all pushes after it.
+        addLinked(base);
         await cache.adopt({ ...base, ...content }, local, made.commitGraphFile);
       };
       written = await storage.replacePacks({ ...made, base, replaced, onUploaded }, signal);
-      const areLinked = written?.pruneEpoch === base.pruneEpoch && linkedPacks.hasAll(base, made.aging ? base.packs : replaced);
-      for (const [i, pack] of (uploaded ?? []).entries()) {
-        // Reachable objects reference only reachable objects.
-        if (written && (areLinked || made.packs[i]?.layer)) linkedPacks.add(written, pack);
-      }
+      if (written) addLinked(written);
       if (written && made.unchanged) linkedPacks.add(written, made.unchanged);
       replaced = replaced.filter((old) => old !== made.unchanged);
     }

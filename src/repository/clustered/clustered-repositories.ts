@@ -8,6 +8,7 @@ import {
   type RepositoryName,
   sharedAbortController,
   startDeadline,
+  unknownCaller,
 } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import type { Catalog, CatalogCaller, CatalogQuery, CatalogToken } from "../../catalog/index.ts";
@@ -112,6 +113,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   readonly #staleReads: StaleReads | undefined;
   readonly #quarantines = new QuarantineRegistry();
   readonly #batcher: PushBatcher;
+  readonly #writeDeps: ClusteredWriteDeps;
   readonly #releasing: TaskTracker;
   readonly #pushHooks: PushHooks;
   readonly #hookCopies: HookCopies;
@@ -133,6 +135,14 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     // The cache empties this directory when it opens.
     this.#hookCopies = new HookCopies(join(options.cacheDir, "tmp", "hooks"), { ...deps, attachments });
     this.#pushHooks = clusteredHooks({ ...deps, copies: this.#hookCopies, quarantines: this.#quarantines, stored: this.customHooks });
+    this.#writeDeps = {
+      ...deps,
+      storageName: options.storageName,
+      batcher: this.#batcher,
+      releasing: this.#releasing,
+      pushHooks: this.#pushHooks,
+      onCommitted: this.#onCommitted,
+    };
     this.#staleReads = options.onOutage === "stale" ? new StaleReads({}, deps) : undefined;
     const { publicObjects } = deps;
     this.#clonesFromStore = publicObjects && new ClonesFromStore({}, { ...deps, objects: publicObjects });
@@ -201,32 +211,25 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     return { pin: leased?.pin ?? (await this.#deps.cache.acquire(path, signal)), staleMs: undefined };
   }
 
-  async write({ relativePath }: RepositoryName, signal: AbortSignal, caller?: Caller): Promise<RepositoryWrite> {
+  async write({ relativePath }: RepositoryName, signal: AbortSignal, caller = unknownCaller): Promise<RepositoryWrite> {
     this.#checkWritable();
     const open = () => acquireToPush(relativePath, "receive", this.#deps, signal);
     const { pin, verify } = await (this.#deps.tracer?.step("open repository", {}, open) ?? open());
     // A caller that is gone gets no result that could be stale.
     const verifyBase = verify && (async () => (signal.aborted ? undefined : await verify(signal)));
-    return new ClusteredWrite(pin, { ...this.#writeDeps(caller), verifyBase });
+    return new ClusteredWrite(pin, { caller, verifyBase }, this.#writeDeps);
   }
 
-  async draft({ relativePath }: RepositoryName, options: DraftOptions, signal: AbortSignal, caller?: Caller): Promise<RepositoryWrite> {
+  async draft(
+    { relativePath }: RepositoryName,
+    options: DraftOptions,
+    signal: AbortSignal,
+    caller = unknownCaller,
+  ): Promise<RepositoryWrite> {
     const { storage, cache } = this.#deps;
     checkHookFiles(options.hooks ?? []);
     const lease = await cache.acquireGeneration(await storage.draft(relativePath, options, signal), signal);
-    return new ClusteredDraft(lease, options, { ...this.#writeDeps(caller), customHooks: this.customHooks });
-  }
-
-  #writeDeps(caller: Caller | undefined): ClusteredWriteDeps {
-    return {
-      ...this.#deps,
-      storageName: this.#options.storageName,
-      batcher: this.#batcher,
-      releasing: this.#releasing,
-      pushHooks: this.#pushHooks,
-      onCommitted: this.#onCommitted,
-      caller,
-    };
+    return new ClusteredDraft(lease, options, caller, { ...this.#writeDeps, customHooks: this.customHooks });
   }
 
   async exists({ relativePath }: RepositoryName, signal: AbortSignal, { toWrite }: Pick<OpenOptions, "toWrite"> = {}): Promise<boolean> {

@@ -1,5 +1,5 @@
 import { stat } from "node:fs/promises";
-import { type ByteString, type Caller, CodedError, unknownCaller } from "../../base/index.ts";
+import { type ByteString, type Caller, CodedError } from "../../base/index.ts";
 import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import type { WholePack } from "../../git/index.ts";
 import type { PushHooks } from "../../hooks/index.ts";
@@ -21,19 +21,21 @@ import { ScratchDirs } from "./scratch-dirs.ts";
 
 export interface ClusteredWriteDeps extends ClusteredVersionDeps {
   readonly storage: RepositoryStorage;
-  /** Undefined if each push is served alone. */
-  readonly batcher: PushBatcher | undefined;
+  readonly batcher: PushBatcher;
   readonly linkedPacks: LinkedPacks;
   /** Tracks the cleanup that continues after a write has ended. */
   readonly releasing: TaskTracker;
   readonly pushHooks: PushHooks;
   readonly pushRestrictions?: PushRestrictions | undefined;
   readonly storageName: string;
-  readonly caller?: Caller | undefined;
-  /** Set if the base came from a read lease. See `LeasedGeneration.verify`. */
-  readonly verifyBase?: (() => Promise<void>) | undefined;
   /** Called after a commit, before the caller gets its result. `cached` resolves when the cache has adopted the write's packs. */
   readonly onCommitted: (generation: Generation, cached: Promise<unknown>) => void;
+}
+
+interface WriteContext {
+  readonly caller: Caller;
+  /** Set if the base came from a read lease. See `LeasedGeneration.verify`. */
+  readonly verifyBase?: (() => Promise<void>) | undefined;
 }
 
 /** Merging a larger pack would delay the other pushes of its batch. A completed thin pack is much larger than what its client sent. */
@@ -49,11 +51,11 @@ export class ClusteredWrite extends PipelineWrite implements RepositoryWrite {
   #cached: Promise<unknown> | undefined;
   readonly #scratch: ScratchDirs;
   /** Unset once the write has gone to the store, which then decides its result. */
-  #verifyBase: ClusteredWriteDeps["verifyBase"];
+  #verifyBase: WriteContext["verifyBase"];
   #quarantine: ReturnType<RepositoryCache["quarantine"]> | undefined;
 
-  constructor(pin: VersionPin, deps: ClusteredWriteDeps) {
-    const { storageName, caller = unknownCaller } = deps;
+  constructor(pin: VersionPin, { caller, verifyBase }: WriteContext, deps: ClusteredWriteDeps) {
+    const { storageName } = deps;
     const { path: relativePath, n: base, poolId, repoId } = pin.generation;
     super(pin, { repository: { storageName, relativePath }, caller, base, incarnation: { poolId, repoId } }, deps);
     this.base = new ClusteredVersion(pin, deps);
@@ -61,7 +63,7 @@ export class ClusteredWrite extends PipelineWrite implements RepositoryWrite {
     this.#deps = deps;
     this.#damage = new CacheRepair(pin, deps);
     this.#scratch = new ScratchDirs(deps.cache);
-    this.#verifyBase = deps.verifyBase;
+    this.#verifyBase = verifyBase;
   }
 
   get repoId(): string | undefined {
@@ -78,12 +80,12 @@ export class ClusteredWrite extends PipelineWrite implements RepositoryWrite {
   }
 
   async batch(request: WriteRequest<WholePack | LocalPack>, signal: AbortSignal): Promise<readonly RefResult[] | undefined> {
-    const { batcher, verifyBase } = this.#deps;
     const { pack } = request;
     if (!pack || ("packFile" in pack && (await stat(pack.packFile)).size > maxCheckedBytes)) return undefined;
     const source = { base: this.#pin.generation, actor: this.caller.user, staysComplete: "packFile" in pack && this.#staysComplete(pack) };
+    const verifyBase = this.#verifyBase;
     this.#verifyBase = undefined;
-    const results = await batcher?.join(request, source, signal);
+    const results = await this.#deps.batcher.join(request, source, signal);
     // The batcher rejects stale old values by itself.
     if (!results?.some(({ status }) => status !== "rejected")) this.#verifyBase = verifyBase;
     return results;

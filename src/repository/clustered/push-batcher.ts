@@ -1,6 +1,7 @@
 import { abortable, BatchQueue, type Clock, CodedError, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { RepositoryCache, VersionPin } from "../../cache/index.ts";
 import type { CheckedTogether, Git, WholePack } from "../../git/index.ts";
+import type { ObjectStore } from "../../objectstore/index.ts";
 import type { LocalPack, RefResult } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
 import type { WriteRequest } from "../write/write-request.ts";
@@ -12,6 +13,7 @@ import { type PublishRequestDeps, publishRequest } from "./publish-request.ts";
 
 export interface PushBatcherDeps extends PublishRequestDeps {
   readonly storage: Pick<RepositoryStorage, "publish" | "lastKnown">;
+  readonly store: Pick<ObjectStore, "latencyMs">;
   readonly cache: Pick<RepositoryCache, "acquireGeneration" | "adopt" | "quarantine" | "reportDamage">;
   readonly git: Pick<Git, "checkTogether" | "quarantine" | "packer">;
   readonly linkedPacks: LinkedPacks;
@@ -32,12 +34,10 @@ const maxBatchSize = 256;
 const maxWaiting = 1000;
 /** So many batches of a repository are uploaded and committed at once. More would make smaller packs, and more work for compaction. */
 const maxRunning = 3;
-/** Batches overlap only on a store whose commits take this long. On a faster one, that would only split the same pushes into more batches. */
-const overlapLatencyMs = 30;
-/** The estimate of the store's latency is the shortest commit, because load lengthens the others. It may grow by this factor with each. */
-const latencyGrowth = 1.05;
+/** Batches overlap only on a store with this latency. On a faster one, that would only split the same pushes into more batches. */
+const overlapLatencyMs = 10;
 /** How often a batch that git refuses is split and retried. The remaining pushes are served alone. */
-const maxSplits = 3;
+const maxSplits = 5;
 
 /**
  * Batches concurrent small pushes to one repository: one check of their objects, one pack in the store, one record. A check holds only for
@@ -51,7 +51,6 @@ export class PushBatcher implements AsyncDisposable {
   readonly #running = new RunningBatches();
   readonly #closing = sharedAbortController();
   #heldBytes = 0;
-  #latencyMs = Number.POSITIVE_INFINITY;
 
   constructor(options: Partial<PushBatcherOptions>, deps: PushBatcherDeps) {
     this.#options = { ...defaultOptions, ...options };
@@ -102,7 +101,8 @@ export class PushBatcher implements AsyncDisposable {
       for (const [member, results] of refused) member.resolve(results);
       serveAlone([...alone, ...waiting.filter((member) => !member.holdsOn(generation))]);
       await this.#serveBatch(pin, together, maxSplits);
-      await this.#running.untilFewerThan(key, later.length === 0 && this.#latencyMs >= overlapLatencyMs ? maxRunning : 1);
+      const overlaps = later.length === 0 && (this.#deps.store.latencyMs ?? 0) >= overlapLatencyMs;
+      await this.#running.untilFewerThan(key, overlaps ? maxRunning : 1);
       return later;
     } catch (error) {
       this.#deps.logger.warn("pushes cannot be served together", { error, relativePath: waiting[0]?.generation.path });
@@ -142,7 +142,7 @@ export class PushBatcher implements AsyncDisposable {
     try {
       const { git, linkedPacks } = this.#deps;
       if (members[0]?.checkedPack) return await mergeChecked(pin, dir, members, git.packer, deadline.signal);
-      const pushes = members.map(({ request, uncheckedPack }) => ({ commands: request.commands, pack: uncheckedPack }));
+      const pushes = members.map(({ request, uncheckedPack }) => ({ commands: request.commands, pack: uncheckedPack as WholePack }));
       const complete = linkedPacks.hasAll(pin.generation, pin.generation.packs);
       const checked = await git.checkTogether(pin, { quarantineDir: dir, pushes, complete }, deadline.signal);
       // Git may have found an object in a pack of a newer generation, which the object directory has got meanwhile.
@@ -156,7 +156,7 @@ export class PushBatcher implements AsyncDisposable {
 
   /** Resolves or requeues every member. Never rejects. */
   async #publish(base: Generation, quarantineDir: string, members: readonly BatchMember[], checked: CheckedTogether): Promise<void> {
-    const { cache, clock, linkedPacks, storage, onCommitted } = this.#deps;
+    const { cache, linkedPacks, storage, onCommitted } = this.#deps;
     const isBatch = members.length > 1;
     let isOutboxFailed = false;
     for (const member of members) member.isPublishing = true;
@@ -173,10 +173,8 @@ export class PushBatcher implements AsyncDisposable {
       request.prerequisite?.catch(() => {
         isOutboxFailed = true;
       });
-      const startedMs = clock.monotonic();
       const published = await storage.publish(request, this.#closing.signal);
       const { generation, results } = published;
-      this.#latencyMs = Math.min(clock.monotonic() - startedMs, Math.max(1, this.#latencyMs) * latencyGrowth);
       if (isBatch && results.some(({ status }) => status === "rejected")) {
         const isForbidden = results.some((result) => result.status === "rejected" && result.problem === "forbidden");
         // If some ref has moved, the others need a check without that push. Otherwise the same batch would get the same result again.

@@ -1,6 +1,6 @@
 import { CodedError } from "../../base/index.ts";
 import type { Git } from "../../git/index.ts";
-import { defaultHead, initialHead } from "../../refs/index.ts";
+import { defaultHead } from "../../refs/index.ts";
 import { creationsOf, forkedRefs } from "../forked-refs.ts";
 import type { ForkOptions, RepositoryWrite } from "../repositories.ts";
 import type { RepositoryVersion } from "../repository-version.ts";
@@ -19,13 +19,14 @@ export async function forkStandalone(
   const head = branch ?? (source.head === "HEAD" ? undefined : source.head);
   await using write = await draft({
     objectFormat,
-    head: head ?? initialHead(source.refs) ?? defaultHead,
+    head: head ?? defaultHead,
     headChosen: head !== undefined,
     symbolicRefs,
   });
   const dir = await write.quarantineDir();
   const pack = await source.read((view) => git.packHistory(view, oids, dir, signal), signal);
-  const results = await write.commit({ origin: "import", commands: creationsOf(entries, objectFormat), atomic: true, pack }, signal);
+  // Like a bundle, it sets HEAD if none was chosen.
+  const results = await write.commit({ origin: "bundle", commands: creationsOf(entries, objectFormat), atomic: true, pack }, signal);
   const refused = results.find(({ status }) => status !== "ok");
   if (refused) throw new CodedError("internal", "a ref of a fork could not be written", { ref: refused.ref });
 }

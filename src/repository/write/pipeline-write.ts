@@ -82,7 +82,7 @@ export abstract class PipelineWrite implements WriteTarget {
       const push = await session.read(this.view.objectFormat);
       if (!push) return;
       const { commands, atomic, pushOptions } = push.request;
-      const request = { origin: "client", commands, atomic, pushOptions, pack: undefined } as const;
+      const request = { origin: "client", commands, atomic, pushOptions } as const;
       const client = { ...push.request, hideRefs, messages };
       const outcome = new Pipeline(this, { request, body: push.body, hooks, client }, this.#deps, signal).run();
       const results = outcome.then((ended) => ended.results);

@@ -32,7 +32,7 @@ export interface WriteTarget {
   /** Whether the repository is known to contain every object that its objects reference. This shortens the connectivity check. */
   isComplete?(): boolean;
   /** Looks for damaged files after git has failed, or has missed objects without an error. Returns true if it has replaced some. */
-  repair?(signal: AbortSignal, error?: unknown): Promise<boolean>;
+  repair(signal: AbortSignal, error?: unknown): Promise<boolean>;
   /** Fails if nothing was committed and `view` was stale, because then the results may be wrong. */
   verifyBase?(): Promise<void>;
 }
@@ -43,7 +43,7 @@ export interface PipelineDeps {
 }
 
 export interface PipelineInput {
-  readonly request: WriteRequest<unknown>;
+  readonly request: Omit<WriteRequest, "pack">;
   /** The request's pack. */
   readonly body: PushBody;
   /** Undefined if no hooks run. */
@@ -78,7 +78,7 @@ export class Pipeline {
     this.#maxPackBytes = Math.min(target.caller.maxPackBytes ?? Number.POSITIVE_INFINITY, deps.git.maxPackBytes);
   }
 
-  /** Reads the body to its end and moves the refs. Errors: those of the body, the signal's reason, `git_failed`; without a client, all. */
+  /** Reads the body to its end and moves the refs. Errors: those of the body, the signal's reason, `git_failed`; see `#resultsOfFailure`. */
   async run(): Promise<PushOutcome> {
     const plan = await this.#plan();
     const outcome = plan.outcome((await this.#writeUnchecked(plan)) ?? (await this.#write(plan)));
@@ -88,6 +88,18 @@ export class Pipeline {
     } catch (error) {
       return { ...outcome, results: this.#resultsOfFailure(error, plan.changes) };
     }
+  }
+
+  async #plan(): Promise<Plan> {
+    const { view } = this.#target;
+    const { request, client } = this.#input;
+    const plan = await Plan.of(view, request, client?.hideRefs);
+    if (client?.objectFormat !== undefined && client.objectFormat !== view.objectFormat) {
+      plan.refusePack(otherRejection(`the push has ${client.objectFormat} ids, but the repository has ${view.objectFormat} ids`));
+    }
+    const noops = plan.changes.filter(({ isNoop, refusal }) => isNoop && !refusal).length;
+    if (noops > 0) client?.messages.put(Buffer.from("warning: deleting a non-existent ref\n".repeat(Math.min(noops, 100))));
+    return plan;
   }
 
   /** The shortcut for a small write that no hook may refuse: its batch checks the objects. Undefined if the body is still unread. */
@@ -108,21 +120,10 @@ export class Pipeline {
     if (plan.pending.length === 0) return [];
     const neededPack = plan.pending.some(({ isDelete }) => !isDelete) ? pack : undefined;
     return await this.#commit(plan, neededPack, async (request) => {
+      // Without such hooks, the write has had its chance in `#writeUnchecked`.
       const batched = plan.mayBatch && this.#input.hooks?.mayRefuse ? await target.batch?.(request, this.#signal) : undefined;
       return batched ?? (await target.commit(request, this.#signal));
     });
-  }
-
-  async #plan(): Promise<Plan> {
-    const { view } = this.#target;
-    const { request, client } = this.#input;
-    const plan = await Plan.of(view, request, client?.hideRefs);
-    if (client?.objectFormat !== undefined && client.objectFormat !== view.objectFormat) {
-      plan.refusePack(otherRejection(`the push has ${client.objectFormat} ids, but the repository has ${view.objectFormat} ids`));
-    }
-    const noops = plan.changes.filter(({ isNoop, refusal }) => isNoop && !refusal).length;
-    if (noops > 0) client?.messages.put(Buffer.from("warning: deleting a non-existent ref\n".repeat(Math.min(noops, 100))));
-    return plan;
   }
 
   /** Indexes the pack, and refuses the commands whose objects are missing or of the wrong type. Undefined if it has no objects. */
@@ -140,7 +141,7 @@ export class Pipeline {
       return opened.examine(wanted, { pack, isConnected, shallowOids: client?.shallowOids }, signal);
     };
     let found = await examine(await this.#openQuarantine());
-    if (found.lacksObjects && (await this.#target.repair?.(signal))) found = await examine(await this.#openQuarantine());
+    if (found.lacksObjects && (await this.#target.repair(signal))) found = await examine(await this.#openQuarantine());
     // The client is not at fault if another program has removed the pack from the quarantine.
     if (found.lacksObjects && pack) await access(pack.packFile);
     for (const change of wanted) {
@@ -159,7 +160,7 @@ export class Pipeline {
     await this.#input.body.drain(maxRefusedBytes);
     if (cause === "node" || cause === "lost") this.#deps.logger.warn("this node could not take the objects of a push", { error });
     // A thin pack needs objects of the repository, which may be damaged. The pack was read already, so the client must push again.
-    if ((cause === "lost" || cause === "unknown") && (await this.#target.repair?.(this.#signal))) {
+    if ((cause === "lost" || cause === "unknown") && (await this.#target.repair(this.#signal))) {
       return void plan.refusePack(otherRejection("a damaged copy of the repository was removed; push again"));
     }
     if (errorOutput !== "") this.#input.client?.messages.put(Buffer.from(errorOutput, "latin1"));
@@ -194,9 +195,9 @@ export class Pipeline {
     }
   }
 
-  /** A client still waits for its report, so a failure becomes a result for each ref. Errors: `error`, if there is no client. */
+  /** As in `git receive-pack`, a failure becomes a result for each ref. Errors: `error`, if its rules do not apply. */
   #resultsOfFailure(error: unknown, commands: readonly RefUpdate[]): readonly RefResult[] {
-    if (this.#signal.aborted || !this.#input.client) throw error;
+    if (this.#signal.aborted || !originRules[this.#input.request.origin].receivePackRules) throw error;
     this.#deps.logger.warn("push was not published", { error, refs: commands.slice(0, 10).map(({ ref }) => displayText(ref)) });
     const isKnown = CodedError.is(error) && error.code !== "outcome_unknown" && error.code !== "internal";
     return commands.map(({ ref }) =>

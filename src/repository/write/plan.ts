@@ -36,18 +36,18 @@ export class Plan {
   readonly #atomic: boolean;
   #unpackError: string | undefined;
 
-  private constructor(changes: readonly PlannedChange[], { refs, head }: RefSnapshot, { origin, atomic }: WriteRequest<unknown>) {
+  private constructor(changes: readonly PlannedChange[], { refs, head }: RefSnapshot, { origin, atomic }: Omit<WriteRequest, "pack">) {
     this.changes = changes;
     this.#atomic = atomic;
     const { checks, setsHead } = originRules[origin];
     const isPlain = checks === "strict" && changes.length <= maxBatchedCommands && this.pending.length === changes.length;
-    // Either all writes of a batch may set HEAD or none, and the first push to a repository should.
-    const couldKeepHeadUnset = !setsHead && (!refs.get(head) || changes.some(({ isDelete }) => isDelete));
-    this.mayBatch = isPlain && !couldKeepHeadUnset && changes.some(({ isDelete }) => !isDelete);
+    // One write that leaves HEAD alone makes its whole batch do so. That batch must not be the one that brings the first branch.
+    const mayPrecedeFirstBranch = !refs.get(head) || changes.some(({ isDelete }) => isDelete);
+    this.mayBatch = isPlain && (setsHead || !mayPrecedeFirstBranch) && changes.some(({ isDelete }) => !isDelete);
   }
 
   /** Checks the commands as far as that is possible without their objects. `hideRefs` are values of `transfer.hideRefs`. */
-  static async of(base: RefSnapshot, request: WriteRequest<unknown>, hideRefs: readonly ByteString[] = []): Promise<Plan> {
+  static async of(base: RefSnapshot, request: Omit<WriteRequest, "pack">, hideRefs: readonly ByteString[] = []): Promise<Plan> {
     const { checks, receivePackRules } = originRules[request.origin];
     const isHidden = hiddenRefMatcher(hideRefs);
     const repeated = await runInSlices(repeatedRefs(request.commands));

@@ -20,6 +20,9 @@ export function trackedStore(store: ObjectStore, changes: ChangeTracker): Object
   };
   return {
     description: store.description,
+    get latencyMs() {
+      return store.latencyMs;
+    },
     get lastError() {
       return store.lastError ?? "";
     },

@@ -273,7 +273,12 @@ export function storageMetrics(metrics: Metrics): StorageMetrics {
       "outcome",
     ]),
     racesLost: metrics.counter("gitaly_storage_races_lost_total", "Generation writes that lost to a concurrent writer."),
-    groupSize: metrics.histogram("gitaly_storage_commit_group_size", "Pushes committed by one generation.", [], [1, 2, 4, 8, 16, 32, 64]),
+    groupSize: metrics.histogram(
+      "gitaly_storage_commit_group_size",
+      "Pushes committed by one generation.",
+      [],
+      [1, 2, 4, 8, 16, 32, 64, 128, 256],
+    ),
   };
 }
 

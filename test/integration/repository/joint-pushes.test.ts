@@ -349,20 +349,12 @@ test("on a fast store, the pushes that arrive during a commit wait for it, and s
 test("on a slow store, a batch is checked and uploaded while the one before commits, unless they move the same ref", async () => {
   let commit: Promise<undefined> | undefined;
   await using scene = await JointScene.create({ intercept: (op) => (op === "create" ? commit : undefined) });
-  const [e, b, c, rival] = [
-    await commitOn(scene, "e.txt", "e\n"),
+  const [b, c, rival] = [
     await commitOn(scene, "b.txt", "b\n"),
     await commitOn(scene, "c.txt", "c\n"),
     await commitOn(scene, "d.txt", "d\n"),
   ];
-  await scene.limit({});
-  const slow = deferred<undefined>();
-  commit = slow.promise;
-  const measured = scene.push(await scene.newest(), { refs: { "refs/heads/e": e } });
-  await until("the measured batch is uploaded", () => scene.stores(e));
-  scene.nowMs += 90;
-  slow.resolve(undefined);
-  await measured;
+  scene.latency.latencyMs = 20;
   const base = await scene.newest();
   const gate = deferred<undefined>();
   commit = gate.promise;

@@ -56,8 +56,8 @@ export class JointScene implements AsyncDisposable {
   beforeCheck: (() => Promise<void>) | undefined;
   /** The result of the last check. */
   checked: CheckedTogether | undefined;
-  /** The time by which the batcher measures its commits. */
-  nowMs = 0;
+  /** What the batcher takes for the store's. */
+  readonly latency = { latencyMs: 0 };
   readonly #cache: RepositoryCache;
   readonly #format: ObjectFormat;
   readonly #parts: SceneParts;
@@ -203,7 +203,8 @@ export class JointScene implements AsyncDisposable {
           return this.checked;
         },
       },
-      clock: Object.assign(Object.create(systemClock), { monotonic: () => this.nowMs }),
+      clock: systemClock,
+      store: this.latency,
       logger: silentLogger,
       onCommitted: ({ n }) => void this.committed.push(n),
     });

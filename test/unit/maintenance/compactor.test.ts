@@ -283,6 +283,55 @@ test("while a repository is packed anew, which may take long, what is pushed is 
   expect(upkeep.versions.get("a")?.packs).toHaveLength(1);
 });
 
+/** Lets each full repack take 100 ms, and keep the packs that were pushed meanwhile. */
+function repackSlowly(): void {
+  upkeep.repack = async (path, options, signal) => {
+    const packed = upkeep.versions.get(path) as StoredVersion;
+    options.onStart?.(packed);
+    upkeep.done.push(`repack ${path}`);
+    await clock.sleep(100, signal);
+    const now = upkeep.versions.get(path) as StoredVersion;
+    const all = { id: `all ${now.generation}`, objectCount: countObjects(packed.packs), sizeBytes: 1, hasBitmap: true };
+    const version = { ...now, packs: [all, ...now.packs.filter((pack) => !packed.packs.includes(pack))] };
+    upkeep.versions.set(path, version);
+    return version;
+  };
+}
+
+const repacks = () => upkeep.done.filter((step) => step.startsWith("repack")).length;
+
+test.each([
+  ["during", 50, 2000],
+  ["after", 150, 0],
+])("after a push %s a full repack of 100 ms, the next one waits, but merges do not", async (_, pushAtMs, restMs) => {
+  await using _compactor = compactor();
+  repackSlowly();
+  upkeep.push("a", 400);
+  await clock.advance(pushAtMs);
+  upkeep.push("a");
+  await clock.advance(150 - pushAtMs);
+  upkeep.push("a", 400);
+  await clock.advance(Math.max(0, restMs - 100));
+  expect([repacks(), upkeep.versions.get("a")?.packs.length]).toEqual([restMs > 0 ? 1 : 2, 2]);
+  await clock.advance(200);
+  expect(repacks()).toBe(2);
+});
+
+test("the step after a full repack waits for the merge that began beside it", async () => {
+  await using _compactor = compactor();
+  repackSlowly();
+  upkeep.push("a", 400);
+  await clock.advance(50);
+  let merging = 0;
+  upkeep.inStep = async (_path, signal) => {
+    merging++;
+    await clock.sleep(500, signal);
+  };
+  upkeep.push("a", 10);
+  await clock.advance(400);
+  expect([repacks(), merging]).toEqual([1, 1]);
+});
+
 test("refs that are spread over many tables are merged", async () => {
   await using _compactor = compactor();
   upkeep.spreadRefs("a");

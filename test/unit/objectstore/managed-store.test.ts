@@ -46,6 +46,24 @@ test("a request that may succeed later is repeated with growing, jittered pauses
   expect(calls).toBe(5);
 });
 
+test("the latency is that of the fastest recent request, and follows a store that has become slower", async () => {
+  let [nowMs, requestMs] = [0, 2];
+  const intercept = (): undefined => {
+    nowMs += requestMs;
+  };
+  const driver = new MemoryObjectStore({ intercept });
+  const deps = { clock: { ...systemClock, monotonic: () => nowMs }, random: simRandom(1), metrics: createMetrics() };
+  const store = new ManagedStore(driver, defaultManagedStoreOptions, deps);
+  const latencyAfter = async (requests: number, eachMs: number) => {
+    requestMs = eachMs;
+    for (let sent = 0; sent < requests; sent++) await store.get("a", 1, neverAborted);
+    return Math.round(store.latencyMs);
+  };
+  expect([await latencyAfter(1, 2), await latencyAfter(10, 40), await latencyAfter(300, 40), await latencyAfter(1, 5)]).toEqual([
+    2, 2, 40, 5,
+  ]);
+});
+
 /** A store that says "slow down" as often as listed, on a clock that moves only while somebody waits. */
 function overloaded(answers: readonly number[]) {
   let nowMs = 0;

@@ -10,7 +10,7 @@ const remove = (ref: string, oldOid = one) => ({ ref, oldOid, newOid: zero });
 
 function plan(commands: ReturnType<typeof create>[], { origin = "client" as Origin, atomic = false, head = "refs/heads/main" } = {}) {
   const refs = refViewOf([{ name: "refs/heads/main", oid: one }]);
-  return Plan.of({ objectFormat: "sha1", head, symbolicRefs: new Map(), refs }, { origin, commands, atomic, pack: undefined });
+  return Plan.of({ objectFormat: "sha1", head, symbolicRefs: new Map(), refs }, { origin, commands, atomic });
 }
 
 test.each([
