@@ -1,3 +1,6 @@
+const minMs = 60_000;
+const maxMs = 3650 * 24 * 3_600_000;
+
 const dayMs = 86_400_000;
 const units: readonly (readonly [names: RegExp, ms: number])[] = [
   [/^ns$/, 1e-6],
@@ -34,4 +37,11 @@ export function parseDuration(text: string): number | string {
     parsedLength += whole.length;
   }
   return parsedLength > 0 && parsedLength === terms.length ? totalMs : malformed;
+}
+
+/** Parses a duration from a minute to ten years into whole milliseconds. Returns a string with the problem for any other text. */
+export function parseLifetime(text: string): number | string {
+  const ms = parseDuration(text);
+  if (typeof ms === "string") return ms;
+  return ms >= minMs && ms <= maxMs ? Math.round(ms) : "must be from a minute to ten years";
 }

@@ -1,10 +1,10 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { type Clock, CodedError, linkSignals, makeDir, type Random, randomHex, sharedAbortController } from "../base/index.ts";
+import { CodedError, linkSignals, makeDir, randomHex, sharedAbortController } from "../base/index.ts";
 import type { Logger, Metrics, Tracer } from "../observability/index.ts";
 import type { LocalPack } from "../refs/index.ts";
 import type { Generation, Pack, RepositoryStorage } from "../storage/index.ts";
-import type { MonitorDeps } from "../tasks/index.ts";
+import type { TaskDeps } from "../tasks/index.ts";
 import { adoptFile, adoptPack } from "./adopt-packs.ts";
 import { ArtifactCache } from "./artifact-cache.ts";
 import { CacheDisk, type DiskSpace } from "./cache-disk.ts";
@@ -43,11 +43,8 @@ const defaultRepositoryCacheOptions: Omit<RepositoryCacheOptions, "dir"> = {
   maxIdleDirs: 10_000,
 };
 
-export interface RepositoryCacheDeps extends MonitorDeps {
+export interface RepositoryCacheDeps extends TaskDeps {
   readonly storage: Pick<RepositoryStorage, "newest" | "refTable" | "fetchArtifact">;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
   readonly metrics: Metrics;
   readonly tracer?: Tracer | undefined;
   /** Size and free space of the disk that holds `path`. Default: `statfs`. */

@@ -3,10 +3,10 @@ import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { type Clock, MemoryBudget, neverAborted, packageRoot, type Random } from "../base/index.ts";
+import { MemoryBudget, neverAborted, packageRoot } from "../base/index.ts";
 import type { Logger, Metrics, Tracer } from "../observability/index.ts";
 import { withoutHidden } from "../refs/index.ts";
-import { type MonitorDeps, TaskTracker } from "../tasks/index.ts";
+import { type TaskDeps, TaskTracker } from "../tasks/index.ts";
 import { uploadArchive } from "./archive/upload-archive.ts";
 import { commandOutput } from "./command-output.ts";
 import { DiffTreePool } from "./diffs/diff-tree-pool.ts";
@@ -76,10 +76,7 @@ export const defaultGitOptions: GitOptions = {
   spawner: "auto",
 };
 
-export interface GitDeps extends MonitorDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
+export interface GitDeps extends TaskDeps {
   readonly metrics: Metrics;
   /** What buffered requests draw on. Default: no limit. */
   readonly memory?: MemoryBudget | undefined;

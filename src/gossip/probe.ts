@@ -1,5 +1,4 @@
-import type { Clock, Random } from "../base/index.ts";
-import { sharedAbortController } from "../base/index.ts";
+import { type Clock, type Random, sharedAbortController } from "../base/index.ts";
 import type { Acks } from "./acks.ts";
 import type { GossipAddress } from "./address.ts";
 import type { Awareness } from "./awareness.ts";

@@ -1,6 +1,5 @@
 import { CodedError, Semaphore } from "../base/index.ts";
-import type { ObjectStore } from "../objectstore/index.ts";
-import { digestOfObject } from "../objectstore/index.ts";
+import { digestOfObject, type ObjectStore } from "../objectstore/index.ts";
 import type { Logger } from "../observability/index.ts";
 import type { BackgroundJobs } from "./background-jobs.ts";
 import type { DirectLfsStore, LfsObjectLocation, LfsStore } from "./lfs-store.ts";

@@ -1,9 +1,8 @@
 import { unlink } from "node:fs/promises";
-import { type Clock, CodedError, checkRepositoryId, type KnownRepository, type Random, randomHex } from "../base/index.ts";
+import { CodedError, checkRepositoryId, type KnownRepository, randomHex } from "../base/index.ts";
 import type { ByteRange, ObjectStream } from "../objectstore/index.ts";
-import type { Logger } from "../observability/index.ts";
 import { digestOfBytes } from "../storage/index.ts";
-import type { MonitorDeps } from "../tasks/index.ts";
+import type { TaskDeps } from "../tasks/index.ts";
 import { BackgroundJobs } from "./background-jobs.ts";
 import { downloadOf, type NodeLinks, objectError, uploadOf } from "./batch.ts";
 import { DirectUploads, jobName } from "./direct-uploads.ts";
@@ -31,11 +30,8 @@ export interface LfsOptions {
   readonly maxFileBytes: number | undefined;
 }
 
-export interface LfsDeps extends MonitorDeps {
+export interface LfsDeps extends TaskDeps {
   readonly openLfsStore: OpenLfsStore;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
 }
 
 /** An LFS object that is open for downloads through the node. */

@@ -1,8 +1,7 @@
 export { Acceptor, type ListenerAddress } from "./acceptor.ts";
 export { certificateExpiry } from "./certificate-expiry.ts";
 export { loadCertificateFiles, parseCertificates, type TlsOptions } from "./certificate-files.ts";
-export type { ClientTls } from "./client-tls.ts";
-export { secureContextOf } from "./client-tls.ts";
+export { type ClientTls, secureContextOf } from "./client-tls.ts";
 export { peekFirstBytes } from "./first-bytes.ts";
 export { NodeTls } from "./node-tls.ts";
 export { systemCas } from "./system-cas.ts";

@@ -1,6 +1,6 @@
 import { lstat, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { undefinedIfNotFound } from "./standalone/file-stamp.ts";
+import { undefinedIfNotFound } from "../base/index.ts";
 
 export interface FoundFile {
   /** Relative to the directory that was searched. */

@@ -1,6 +1,7 @@
 export { HooksRefused } from "../hooks/index.ts";
 export { AuditedRepositories } from "./audited-repositories.ts";
 export { createFromBundle, fetchBundle } from "./bundles.ts";
+export { createRepositorySource } from "./clustered/catalog-entry.ts";
 export { ClusteredHousekeeping } from "./clustered/clustered-housekeeping.ts";
 export {
   ClusteredRepositories,
@@ -10,7 +11,6 @@ export { SharedFetches, type SharedFetchesOptions } from "./clustered/fetches/sh
 export { LinkedPacks } from "./clustered/linked-packs.ts";
 export { findRecentlyUsed, type IsWanted, type RecentlyUsedDeps } from "./clustered/recently-used.ts";
 export { type CopyHolder, recordsLostToStore } from "./clustered/repair/copy-holders.ts";
-export { createRepositorySource } from "./clustered/repository-source.ts";
 export { type HookFile, maxHookBytes, maxHookFiles } from "./custom-hooks/custom-hooks.ts";
 export { filesBelow, totalBytes } from "./files-below.ts";
 export type { Generations, RepositoryChange } from "./generations.ts";

@@ -1,6 +1,4 @@
-export type { Decision, Intent, RoutingOptions } from "./decide.ts";
-export { callPlacement, decide } from "./decide.ts";
-export { explainOwners } from "./explain-owners.ts";
+export { callPlacement, type Decision, decide, type Intent, type RoutingOptions } from "./decide.ts";
 export { gainedOwners, ringWith, ringWithout } from "./future-ring.ts";
 export {
   fullNote,
@@ -12,5 +10,5 @@ export {
   nodesWithoutProtection,
   type SettingConflict,
 } from "./member-view.ts";
-export { ownersOf, ringKey } from "./owners-of.ts";
+export { explainOwners, ownersOf, ringKey } from "./owners-of.ts";
 export { ReadSpread } from "./read-spread.ts";

@@ -5,7 +5,7 @@ import { CodedError, neverAborted, systemClock, systemRandom } from "../../src/b
 import { silentLogger } from "../../src/observability/index.ts";
 import { checkGrpcToken, grpcToken } from "../../src/policy/auth/grpc-token.ts";
 import { checkSite } from "../../src/policy/auth/http-access.ts";
-import { readCredentials } from "../../src/policy/auth/http-credentials.ts";
+import { readCredentials } from "../../src/policy/auth/http-authenticator.ts";
 import { parsePasswords } from "../../src/policy/auth/http-password-file.ts";
 import { RelayCredentials } from "../../src/policy/auth/http-relay-credentials.ts";
 import { Webhook } from "../../src/policy/auth/http-webhook.ts";

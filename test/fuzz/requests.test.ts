@@ -7,7 +7,7 @@ import { encodePkt, PktReader } from "../../src/git/protocol/pkt-line.ts";
 import { parseCommit } from "../../src/grpc/services/commit/parse-commit.ts";
 import { pageToken, pageTokenName } from "../../src/grpc/services/ref/ref-page.ts";
 import { ownerUrl, parseRepositoryUrl } from "../../src/http/server/repository-url.ts";
-import { compileRefPattern } from "../../src/operations/read/refs/ref-pattern.ts";
+import { compileRefPattern } from "../../src/operations/read/refs/glob.ts";
 import { resolveRevision } from "../../src/refs/index.ts";
 import { refViewOf } from "../support/git/git-fixture.ts";
 import { sized, testSeed } from "../support/project/soak.ts";

@@ -1,4 +1,5 @@
 import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
 import { access, cp, readFile, rename, rm, symlink } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, join, relative } from "node:path";
@@ -62,7 +63,7 @@ async function completeLinks(packageDir: string): Promise<void> {
 export async function copyBinaries(from: BinariesDir, to: string): Promise<BinariesDir> {
   const { version } = JSON.parse(await readFile(join(from, "..", "package.json"), "utf8")) as { version: string };
   const final = `${to}-${version}`;
-  if (await exists(final)) return final;
+  if (existsSync(final)) return final;
   const temporary = `${final}.${process.pid}`;
   await cp(from, temporary, { recursive: true, verbatimSymlinks: true });
   await rename(temporary, final).catch(async (error: NodeJS.ErrnoException) => {
@@ -70,11 +71,4 @@ export async function copyBinaries(from: BinariesDir, to: string): Promise<Binar
     if (error.code !== "ENOTEMPTY" && error.code !== "EEXIST") throw error;
   });
   return final;
-}
-
-async function exists(path: string): Promise<boolean> {
-  return await access(path).then(
-    () => true,
-    () => false,
-  );
 }

@@ -1,4 +1,5 @@
-import { access, appendFile, chmod, link, mkdir, open, readdir, readFile, rename, rm } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { appendFile, chmod, link, mkdir, open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { CodedError, type Random, randomHex } from "../../base/index.ts";
 import type { Layout } from "./layout.ts";
@@ -21,7 +22,7 @@ log_min_messages = warning
 export async function ensureDataDirectory(layout: Layout, deps: { runner: Runner; random: Random }): Promise<void> {
   await mkdir(layout.root, { recursive: true, mode: 0o700 });
   await sweep(layout);
-  if (await exists(join(layout.data, "PG_VERSION"))) return;
+  if (existsSync(join(layout.data, "PG_VERSION"))) return;
   await ensurePassword(layout, deps.random);
   const suffix = `${process.pid}.${randomHex(deps.random, 4)}`;
   const temporary = `${layout.data}.${suffix}`;
@@ -86,11 +87,4 @@ async function writePrivate(file: string, text: string): Promise<void> {
   await handle.writeFile(text);
   await handle.sync();
   await chmod(file, 0o600);
-}
-
-async function exists(path: string): Promise<boolean> {
-  return await access(path).then(
-    () => true,
-    () => false,
-  );
 }

@@ -1,12 +1,9 @@
-import { Backoff, type Clock, CodedError, type Random } from "../../base/index.ts";
+import { Backoff, CodedError } from "../../base/index.ts";
 import type { ObjectStore, openObjectStore } from "../../objectstore/index.ts";
-import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
+import type { Metrics, Tracer } from "../../observability/index.ts";
+import type { TaskDeps } from "../../tasks/index.ts";
 
-export interface OpenClusterStoreDeps extends MonitorDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
+export interface OpenClusterStoreDeps extends TaskDeps {
   readonly metrics: Metrics;
   readonly tracer?: Tracer | undefined;
   readonly openStore: typeof openObjectStore;

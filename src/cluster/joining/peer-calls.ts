@@ -18,8 +18,8 @@ import { decodeNodeMeta } from "../membership/node-meta.ts";
 import { type GrpcPeer, grpcPeerOf, isAuthError, type PeerCredentials, peerClient } from "../peer-client.ts";
 import { explainCause, loopbackRemedy } from "../reachability/explain-failure.ts";
 import type { Path } from "../reachability/paths.ts";
+import { testConnection } from "../reachability/peer-network.ts";
 import { endpointsOf } from "../reachability/probe-messages.ts";
-import { testConnection } from "../reachability/test-connection.ts";
 import { clusterFactsOf } from "../state/cluster-file.ts";
 import type { PeerResponse, QueryPeersDeps } from "./query-peers.ts";
 

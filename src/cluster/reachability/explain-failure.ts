@@ -1,5 +1,4 @@
-import type { Cause, Endpoints, Path, PathFailure } from "./paths.ts";
-import { addressText } from "./paths.ts";
+import { addressText, type Cause, type Endpoints, type Path, type PathFailure } from "./paths.ts";
 
 const pathNames: Readonly<Record<Path, { readonly name: string; readonly protocol: string; readonly key: string }>> = {
   grpc: { name: "gRPC", protocol: "TCP", key: "listen_addr" },

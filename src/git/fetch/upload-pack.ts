@@ -7,11 +7,10 @@ import type { GitDirectories } from "../processes/git-environment.ts";
 import { type GitChild, gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { withoutLocalPaths } from "../processes/redact-paths.ts";
 import type { ChildExit } from "../processes/spawner.ts";
-import { abortOnReturn } from "../protocol/abort-on-return.ts";
 import { boundedChunks } from "../protocol/join-packets.ts";
 import { encodePkt, PktReader } from "../protocol/pkt-line.ts";
 import { protocolVersion } from "../protocol/ref-advertisement.ts";
-import { untilAborted } from "../protocol/until-aborted.ts";
+import { abortOnReturn, untilAborted } from "../protocol/until-aborted.ts";
 import { FetchSession } from "./fetch-session.ts";
 import { lsRefs } from "./ls-refs.ts";
 

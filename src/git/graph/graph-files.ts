@@ -1,7 +1,7 @@
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { LRUCache } from "lru-cache";
-import { errnoOf, SingleFlight } from "../../base/index.ts";
+import { SingleFlight, undefinedIfNotFound } from "../../base/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 import type { ObjectSnapshot } from "../directories/version-view.ts";
 import { allAlternates } from "../objects/alternates.ts";
@@ -41,7 +41,7 @@ export class GraphFiles {
 
   /** The chain of a pool's member begins with the pool's layers, so each layer may be in any of `dirs`. */
   async #chain(dir: string, dirs: readonly string[], format: ObjectFormat, signal: AbortSignal): Promise<CommitGraph> {
-    const chain = await readFile(join(dir, "info", "commit-graphs", "commit-graph-chain"), "latin1").catch(ignoreMissing);
+    const chain = await readFile(join(dir, "info", "commit-graphs", "commit-graph-chain"), "latin1").catch(undefinedIfNotFound);
     let graph = new CommitGraph();
     for (const hash of chain?.match(/^[0-9a-f]+$/gm) ?? []) {
       let layer: GraphFile | undefined;
@@ -54,20 +54,16 @@ export class GraphFiles {
   }
 
   async #layer(path: string, format: ObjectFormat, below: CommitGraph, signal: AbortSignal): Promise<GraphFile | undefined> {
-    const stats = await stat(path).catch(ignoreMissing);
+    const stats = await stat(path).catch(undefinedIfNotFound);
     if (!stats?.isFile() || stats.size > maxBytes - 1024) return undefined;
     const key = `${stats.dev} ${stats.ino} ${stats.size} ${stats.mtimeMs} ${below.size}`;
     const known = this.#files.get(key);
     if (known) return known.file;
     return await this.#reading.run(key, signal, async () => {
-      const bytes = await readFile(path).catch(ignoreMissing);
+      const bytes = await readFile(path).catch(undefinedIfNotFound);
       const file = bytes && (await GraphFile.parse(bytes, format, below));
       if (bytes) this.#files.set(key, { file });
       return file;
     });
   }
-}
-
-function ignoreMissing(error: unknown): undefined {
-  if (errnoOf(error) !== "ENOENT" && errnoOf(error) !== "ENOTDIR") throw error;
 }

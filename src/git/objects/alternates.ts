@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { errnoOf } from "../../base/index.ts";
+import { undefinedIfNotFound } from "../../base/index.ts";
 
 /** Git follows alternates of alternates no further. */
 const maxDepth = 5;
@@ -11,10 +11,7 @@ export function alternatesFile(objectDir: string): string {
 
 /** The paths in the `alternates` file of `objectDir`. They may be relative to it. */
 export async function readAlternates(objectDir: string): Promise<readonly string[]> {
-  const text = await readFile(alternatesFile(objectDir), "utf8").catch((error: unknown) => {
-    if (errnoOf(error) === "ENOENT" || errnoOf(error) === "ENOTDIR") return "";
-    throw error;
-  });
+  const text = (await readFile(alternatesFile(objectDir), "utf8").catch(undefinedIfNotFound)) ?? "";
   return text.split("\n").filter((line) => line !== "" && !line.startsWith("#"));
 }
 

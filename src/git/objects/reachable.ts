@@ -5,7 +5,7 @@ import type { VersionDirs, VersionView } from "../directories/version-view.ts";
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
 import { joinLines } from "../protocol/join-packets.ts";
-import { countPackedObjects } from "./count-packed.ts";
+import { countPackedObjects } from "./index-ids.ts";
 
 /**
  * Whether the repository's packs hold the history of `tips` and nothing else. Costs little if they have a bitmap. Errors: `git_failed`, also

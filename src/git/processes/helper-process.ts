@@ -7,8 +7,7 @@ import { CodedError, Mutex, neverAborted } from "../../base/index.ts";
 import { searchPath } from "./git-program.ts";
 import { privateSubdirectory } from "./private-subdirectory.ts";
 import type { ChildExit, SpawnedChild, SpawnRequest } from "./spawner.ts";
-import type { HelperReport, HelperRequest } from "./spawner-protocol.ts";
-import { spareShellScript } from "./spawner-protocol.ts";
+import { type HelperReport, type HelperRequest, spareShellScript } from "./spawner-protocol.ts";
 
 interface Job {
   readonly onStderr: (chunk: Uint8Array) => void;

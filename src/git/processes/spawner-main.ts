@@ -3,8 +3,7 @@ import { rmSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { dirname } from "node:path";
 import { ChildRun } from "./child-run.ts";
-import type { HelperReport, HelperRequest } from "./spawner-protocol.ts";
-import { spareShell } from "./spawner-protocol.ts";
+import { type HelperReport, type HelperRequest, spareShell } from "./spawner-protocol.ts";
 
 const socketPath = process.argv[2] ?? "";
 const runs = new Map<number, ChildRun>();

@@ -1,7 +1,6 @@
 import { type LocalPack, oidLength } from "../../refs/index.ts";
 import type { VersionView } from "../directories/version-view.ts";
-import type { GitObject, ObjectInfo } from "../objects/catfile.ts";
-import { Catfile } from "../objects/catfile.ts";
+import { Catfile, type GitObject, type ObjectInfo } from "../objects/catfile.ts";
 import { readSmallPack } from "../objects/small-pack.ts";
 import { maxDirectories, maxTreeDepth, type ReadTrees, type TreeDepths } from "../objects/tree-depths.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";

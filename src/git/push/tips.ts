@@ -1,7 +1,6 @@
 import type { LocalPack } from "../../refs/index.ts";
 import type { VersionView } from "../directories/version-view.ts";
-import type { GitObject } from "../objects/catfile.ts";
-import { Catfile } from "../objects/catfile.ts";
+import { Catfile, type GitObject } from "../objects/catfile.ts";
 import type { CatfilePool } from "../objects/catfile-pool.ts";
 import { PackIndex } from "../objects/pack-index.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";

@@ -7,6 +7,13 @@ import type { RetryInfo } from "../../proto/gen/google/rpc/RetryInfo.ts";
 import type { Status } from "../../proto/gen/google/rpc/Status.ts";
 import { messageCodec } from "../../proto/index.ts";
 
+const special: Partial<Record<status, string>> = { [status.OK]: "OK", [status.CANCELLED]: "Canceled" };
+const names = new Map(
+  Object.values(status)
+    .filter((code) => typeof code === "number")
+    .map((code) => [code, special[code] ?? toPascalCase(status[code])]),
+);
+
 /** The status that ends a call. */
 export interface CallStatus {
   readonly code: status;
@@ -157,4 +164,16 @@ function sanitizeMessage(message: string, keepsLines = false): string {
     .subarray(0, maxMessageBytes)
     .toString("utf8")
     .replace(/\ufffd+$/u, "")}…`;
+}
+
+/** Formats a status code as gRPC servers do in logs and metrics, for example `NotFound`. */
+export function codeName(code: status): string {
+  return names.get(code) ?? "Unknown";
+}
+
+function toPascalCase(constant: string): string {
+  return constant
+    .split("_")
+    .map((word) => word.charAt(0) + word.slice(1).toLowerCase())
+    .join("");
 }

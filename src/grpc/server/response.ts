@@ -1,6 +1,6 @@
 import type { OutgoingHttpHeaders, ServerHttp2Stream } from "node:http2";
 import { abortable } from "../../base/index.ts";
-import { acceptedEncodings } from "./wire/decompress.ts";
+import { acceptedEncodings } from "./wire/decode-request.ts";
 import { frameOf } from "./wire/message-reader.ts";
 
 /** A literal and one spread cost a fraction of two spreads. */

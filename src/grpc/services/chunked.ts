@@ -1,3 +1,6 @@
+/** Maximum bytes per message. */
+const maxMessageBytes = 128 * 1024;
+
 /** Maximum bytes of list items per message. The rest of the message must fit in the remainder of 1 MiB. */
 const defaultMaxBytes = 1024 * 1024 - 8192;
 
@@ -60,4 +63,9 @@ class Chunker<T> {
     this.#currentBytes += size;
     return full;
   }
+}
+
+/** Splits `bytes` into chunks of at most `maxBytes`, by default 128 KiB. */
+export function* splitBytes(bytes: Uint8Array, maxBytes = maxMessageBytes): Generator<Uint8Array> {
+  for (let at = 0; at < bytes.length; at += maxBytes) yield bytes.subarray(at, at + maxBytes);
 }

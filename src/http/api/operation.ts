@@ -1,8 +1,19 @@
 import type { z } from "zod";
-import type { MemoryReservation } from "../../base/index.ts";
+import type { Clock, MemoryBudget, MemoryReservation } from "../../base/index.ts";
+import type { LfsWriter } from "../../operations/write/index.ts";
 import type { RoutePolicy } from "../../policy/admission/index.ts";
+import type { Repositories } from "../../repository/index.ts";
 import type { WebRequest, WebResponse } from "../site/index.ts";
-import type { ApiDeps } from "./api-deps.ts";
+
+export interface ApiDeps {
+  readonly repositories: () => Repositories;
+  readonly lfs: () => LfsWriter;
+  /** The first one needs no name in URLs. */
+  readonly storageNames: readonly string[];
+  readonly clock: Clock;
+  /** What request bodies draw on. Default: no limit. */
+  readonly memory?: MemoryBudget | undefined;
+}
 
 /** The request that an operation receives. */
 export interface ApiRequest<Query = unknown, Body = unknown> extends Omit<WebRequest, "query" | "body" | "repository"> {

@@ -1,9 +1,8 @@
 import * as z from "zod";
 import type { ByteString } from "../../base/index.ts";
 import { encodeBytes, repositoryPath, type WebResponse } from "../site/index.ts";
-import type { ApiDeps } from "./api-deps.ts";
 import { jsonResponse } from "./json-response.ts";
-import type { ApiRequest } from "./operation.ts";
+import type { ApiDeps, ApiRequest } from "./operation.ts";
 
 /** The pagination parameters of a list. `cursor` is the pattern of its cursors. */
 export function pageQuery(cursor: RegExp) {

@@ -16,10 +16,9 @@ import { GitHandler } from "./git-handler.ts";
 import { GoImportHandler, isGoImportRequest } from "./go-import-handler.ts";
 import { httpError } from "./http-error.ts";
 import { LfsHandler, lfsMediaType } from "./lfs-handler.ts";
-import { parseLfsUrl } from "./lfs-url.ts";
 import { ObjectHandler, objectRoute } from "./object-handler.ts";
 import { Relay } from "./relay.ts";
-import { parseRepositoryUrl, splitTarget, traceInUrl, withMergedSlashes } from "./repository-url.ts";
+import { parseLfsUrl, parseRepositoryUrl, splitTarget, traceInUrl, withMergedSlashes } from "./repository-url.ts";
 import { WebHandler } from "./web-handler.ts";
 import { isFromGit, parseCloneUrl, parseWebUrl } from "./web-url.ts";
 

@@ -1,4 +1,3 @@
-export type { Gateway } from "./create-gateway.ts";
-export { createGateway } from "./create-gateway.ts";
+export { createGateway, type Gateway } from "./create-gateway.ts";
 export type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 export { storageUrl } from "./repository-url.ts";

@@ -16,7 +16,7 @@ import { asSentBy } from "./client.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { Forwarder } from "./forwarder.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
-import { type LfsUrl, parseLfsUrl } from "./lfs-url.ts";
+import { type LfsUrl, parseLfsUrl } from "./repository-url.ts";
 import { sendFile, unsatisfiedRangeHeader } from "./send-file.ts";
 
 /** An LFS request whose repository and user are resolved. */

@@ -1,6 +1,8 @@
 import { CodedError, checkRelativePath } from "../../base/index.ts";
 import { encodeRepositoryPath } from "../site/index.ts";
 
+const apiRoot = "/info/lfs";
+
 /** The end of a URL, which shows the kind of request. */
 type GitRoute = "info/refs" | "git-upload-pack" | "git-receive-pack";
 
@@ -116,4 +118,22 @@ function decode(raw: string): string {
   } catch {
     throw new CodedError("invalid_path", "relative path is not valid UTF-8");
   }
+}
+
+/** The parts of an LFS API URL. */
+export interface LfsUrl extends RepositoryLocator {
+  /** The raw path up to the end of `/info/lfs`: the prefix of the URLs returned to the client. */
+  readonly root: string;
+  /** The raw path after `/info/lfs/`, for example `objects/batch`. */
+  readonly resource: string;
+  readonly query: URLSearchParams;
+}
+
+/** Parses a raw request target. Undefined if it is not an LFS API URL. Errors: `invalid_path`. */
+export function parseLfsUrl(target: string): LfsUrl | undefined {
+  const { rawPath, query } = splitTarget(target);
+  const at = rawPath.lastIndexOf(`${apiRoot}/`);
+  if (at < 1) return undefined;
+  const root = rawPath.slice(0, at + apiRoot.length);
+  return { ...parseLocator(rawPath.slice(1, at)), root, resource: rawPath.slice(root.length + 1), query: new URLSearchParams(query) };
 }

@@ -1,8 +1,8 @@
-import { Backoff, type Clock, CodedError, type Random, Semaphore, sharedAbortController, startDeadline } from "../../base/index.ts";
-import type { Counter, Logger, Metrics } from "../../observability/index.ts";
-import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
+import { Backoff, CodedError, Semaphore, sharedAbortController, startDeadline } from "../../base/index.ts";
+import type { Counter, Metrics } from "../../observability/index.ts";
+import { type TaskDeps, TaskTracker } from "../../tasks/index.ts";
 
-export interface StandbyNotifierDeps extends MonitorDeps {
+export interface StandbyNotifierDeps extends TaskDeps {
   /** The names of the other nodes that should have a repository cached. */
   readonly standbysOf: (relativePath: string) => readonly string[];
   /** Has another node fetch repositories. Yields once for each; `problem` is "" if the node has it. */
@@ -11,9 +11,6 @@ export interface StandbyNotifierDeps extends MonitorDeps {
     relativePaths: readonly string[],
     signal: AbortSignal,
   ) => AsyncIterable<{ readonly relativePath: string; readonly problem: string }>;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
   readonly metrics: Metrics;
 }
 

@@ -1,5 +1,4 @@
-import type { Agent } from "node:http";
-import { type IncomingMessage, request as requestHttp } from "node:http";
+import { type Agent, type IncomingMessage, request as requestHttp } from "node:http";
 import { request as requestHttps } from "node:https";
 import type { Readable } from "node:stream";
 import { abortable, type Clock, parseJson, readWholeBody } from "../../base/index.ts";

@@ -1,4 +1,14 @@
-export type { RequestContext } from "./pipeline.ts";
-export { type AdmittedRequest, type IncomingRequest, Pipeline, type PipelineDeps } from "./pipeline.ts";
+export {
+  type AdmittedRequest,
+  type IncomingRequest,
+  localRead,
+  openPolicy,
+  Pipeline,
+  type PipelineDeps,
+  type RequestContext,
+  type RoutePolicy,
+  readPolicy,
+  unlimitedRead,
+  writePolicy,
+} from "./pipeline.ts";
 export { gitNames, lfsNames } from "./resolve-name.ts";
-export { localRead, openPolicy, type RoutePolicy, readPolicy, unlimitedRead, writePolicy } from "./route-policy.ts";

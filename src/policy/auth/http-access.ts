@@ -1,8 +1,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
 import { CodedError, unmapIpv4Host } from "../../base/index.ts";
-import type { HttpAuthenticator, Operation, Principal } from "./http-authenticator.ts";
-import { readCredentials, tokenUserName } from "./http-credentials.ts";
+import { type HttpAuthenticator, type Operation, type Principal, readCredentials, tokenUserName } from "./http-authenticator.ts";
 import { RelayCredentials, relayHeader } from "./http-relay-credentials.ts";
 import type { RepositoryTokens } from "./http-repository-tokens.ts";
 import { type HttpAuth, type HttpAuthenticatorDeps, openHttpAuthenticator } from "./open-http-authenticator.ts";

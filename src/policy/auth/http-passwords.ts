@@ -2,7 +2,7 @@ import { createHmac } from "node:crypto";
 import { compare } from "bcrypt";
 import { LRUCache } from "lru-cache";
 import { type Clock, type Random, Semaphore, SingleFlight } from "../../base/index.ts";
-import type { Credentials } from "./http-credentials.ts";
+import type { Credentials } from "./http-authenticator.ts";
 import { LoginLimiter } from "./http-login-limiter.ts";
 import type { PasswordFile } from "./http-password-file.ts";
 

@@ -3,11 +3,9 @@ import { LRUCache } from "lru-cache";
 import * as z from "zod";
 import { type Clock, CodedError, parseJson, type Random, Semaphore, SingleFlight, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { AuthRequest, HttpAuthenticator, Principal } from "./http-authenticator.ts";
+import type { AuthRequest, Credentials, HttpAuthenticator, Principal } from "./http-authenticator.ts";
 import type { HttpPost } from "./http-client.ts";
-import type { Credentials } from "./http-credentials.ts";
 import { LoginLimiter } from "./http-login-limiter.ts";
-import { webhookSignature } from "./webhook-signature.ts";
 
 export interface WebhookOptions {
   readonly url: string;
@@ -193,4 +191,13 @@ function admittedIdentity(
     );
   }
   throw new CodedError("permission_denied", message ?? "you may not do this");
+}
+
+/**
+ * The signature headers of a webhook request; none without a secret. The timestamp is signed too, so that the webhook can reject replays.
+ */
+export function webhookSignature(body: string, secret: string | undefined, nowMs: number): Readonly<Record<string, string>> {
+  if (secret === undefined) return {};
+  const seconds = Math.floor(nowMs / 1000);
+  return { "Gitaly-Signature": `t=${seconds},v1=${createHmac("sha256", secret).update(`${seconds}.${body}`).digest("hex")}` };
 }

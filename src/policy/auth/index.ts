@@ -1,7 +1,7 @@
 export { createGrpcAccess, type GrpcAccess } from "./grpc-access.ts";
 export { grpcToken, wrongSignature } from "./grpc-token.ts";
 export { HttpAccess, type HttpAccessDeps } from "./http-access.ts";
-export type { Operation, Principal } from "./http-authenticator.ts";
+export { type Operation, type Principal, readCredentials } from "./http-authenticator.ts";
 export {
   type HttpDownload,
   type HttpPost,
@@ -11,10 +11,9 @@ export {
   type StartDownload,
   startDownload,
 } from "./http-client.ts";
-export { readCredentials } from "./http-credentials.ts";
 export { readPasswords } from "./http-password-file.ts";
 export { relayHeader } from "./http-relay-credentials.ts";
 export { RepositoryTokens, type TokenRevocations } from "./http-repository-tokens.ts";
+export { webhookSignature } from "./http-webhook.ts";
 export type { HttpAuth } from "./open-http-authenticator.ts";
 export { secretForms } from "./shared-secret.ts";
-export { webhookSignature } from "./webhook-signature.ts";

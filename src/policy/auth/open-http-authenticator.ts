@@ -1,9 +1,8 @@
 import { createHash, timingSafeEqual } from "node:crypto";
 import { type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { HttpAuthenticator } from "./http-authenticator.ts";
+import { type HttpAuthenticator, tokenUserName } from "./http-authenticator.ts";
 import type { HttpPost } from "./http-client.ts";
-import { tokenUserName } from "./http-credentials.ts";
 import { PasswordFile } from "./http-password-file.ts";
 import { Passwords } from "./http-passwords.ts";
 import { Webhook, type WebhookOptions } from "./http-webhook.ts";

@@ -23,7 +23,7 @@ import type {
   PurgeResult,
   RepositoryChange,
 } from "../generations.ts";
-import { generationSizeBytes } from "./generation-size.ts";
+import { generationSizeBytes } from "./catalog-entry.ts";
 import { purgeCache } from "./purge/purge-cache.ts";
 import { type PurgeDeps, purgeRepository } from "./purge/purge-repository.ts";
 import { type CheckRepositoryDeps, checkRepository } from "./repair/check-repository.ts";

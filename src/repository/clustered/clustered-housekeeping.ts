@@ -16,13 +16,13 @@ import {
 } from "../../storage/index.ts";
 import type { RepackOptions, RepositoryHousekeeping, StoredVersion } from "../housekeeping.ts";
 import { CacheRepair } from "./cache-repair.ts";
-import { generationSizeBytes } from "./generation-size.ts";
+import { generationSizeBytes } from "./catalog-entry.ts";
 import { isPastGrace, type KeptObjects, keptObjects, keptRecentObjects, recentPacks } from "./grace-period.ts";
 import { GraphChecks } from "./graph-checks.ts";
-import { holdExactly } from "./hold-exactly.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { objectsAsUpdates } from "./objects-as-updates.ts";
 import { localPack, packedHistory } from "./packed-history.ts";
+import { holdExactly } from "./packs-to-share.ts";
 import { storedVersion } from "./stored-version.ts";
 
 /** A full repack also writes the commit-graph. */

@@ -35,7 +35,7 @@ import type {
   StorageStatus,
 } from "../repositories.ts";
 import type { RepositoryInfo, RepositoryVersion } from "../repository-version.ts";
-import { acquireToPush } from "./acquire-to-push.ts";
+import { acquireLeased, acquireToPush } from "./acquire-to-push.ts";
 import { Attachments } from "./attachments.ts";
 import { catalogEntry } from "./catalog-entry.ts";
 import { ClonesFromStore } from "./clones-from-store.ts";
@@ -46,7 +46,6 @@ import { ClusteredVersion } from "./clustered-version.ts";
 import { ClusteredWrite, type ClusteredWriteDeps } from "./clustered-write.ts";
 import type { SharedFetches } from "./fetches/shared-fetches.ts";
 import { forkClustered } from "./fork-objects.ts";
-import { acquireLeased } from "./leased-pin.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { PendingCatalogUpdates } from "./pending-catalog-updates.ts";
 import type { PurgeDeps } from "./purge/purge-repository.ts";

@@ -7,10 +7,9 @@ import { type Generation, packRoles } from "../../storage/index.ts";
 import { bareConfig, type RepositoryLayout } from "../repository-layout.ts";
 import { type RepositoryInfo, RepositoryVersion } from "../repository-version.ts";
 import { CacheRepair } from "./cache-repair.ts";
-import { catalogEntry } from "./catalog-entry.ts";
+import { catalogEntry, generationSizeBytes } from "./catalog-entry.ts";
 import { type ClonesFromStore, packsByUriFeature } from "./clones-from-store.ts";
 import type { SharedFetches } from "./fetches/shared-fetches.ts";
-import { generationSizeBytes } from "./generation-size.ts";
 import { repairingUploadPack } from "./repairing-upload-pack.ts";
 
 export interface ClusteredVersionDeps {

@@ -5,8 +5,8 @@ import { applyUpdates, emptyRefTable, type LocalPack, type RefSnapshot } from ".
 import { coveredObjects, type Generation, type Pack, packsInRoles, type RepositoryStorage } from "../../storage/index.ts";
 import { creationsOf, forkedRefs } from "../forked-refs.ts";
 import type { ForkOptions } from "../repositories.ts";
+import { generationSizeBytes } from "./catalog-entry.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version.ts";
-import { generationSizeBytes } from "./generation-size.ts";
 import { localPack, packedHistory } from "./packed-history.ts";
 import { canShare, packsOfBranches } from "./packs-to-share.ts";
 import { ScratchDirs } from "./scratch-dirs.ts";

@@ -4,7 +4,7 @@ import { packBaseIn } from "../../cache/index.ts";
 import type { Git, PacksToReplace, Repacked } from "../../git/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
 import { type Generation, type Pack, packRoles, type RepositoryStorage } from "../../storage/index.ts";
-import { generationSizeBytes } from "./generation-size.ts";
+import { generationSizeBytes } from "./catalog-entry.ts";
 
 /** Automatic pruning keeps what was written within this time: a squash or a rebase returns a commit before any ref reaches it. */
 const graceMs = 24 * 3_600_000;

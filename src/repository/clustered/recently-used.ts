@@ -2,7 +2,7 @@ import { type Clock, CodedError, defaultPlacement, type Placement, parseZoneText
 import type { Catalog, RecentRepository } from "../../catalog/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { Generation, RepositoryScan, ScannedRepository } from "../../storage/index.ts";
-import { generationSizeBytes } from "./generation-size.ts";
+import { generationSizeBytes } from "./catalog-entry.ts";
 
 export interface RecentlyUsedOptions {
   /** The time limit for scanning the object store if the catalog is unavailable. What was found by then is returned. */

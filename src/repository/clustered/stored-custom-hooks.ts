@@ -1,30 +1,17 @@
 import { rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { LRUCache } from "lru-cache";
-import {
-  type Clock,
-  CodedError,
-  errnoOf,
-  type Random,
-  type RepositoryName,
-  randomHex,
-  sharedAbortController,
-  startDeadline,
-} from "../../base/index.ts";
-import type { Logger } from "../../observability/index.ts";
+import { CodedError, errnoOf, type RepositoryName, randomHex, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { PoolIncarnation } from "../../storage/index.ts";
-import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
+import { type TaskDeps, TaskTracker } from "../../tasks/index.ts";
 import { type CustomHooks, checkHookFiles, type HookFile } from "../custom-hooks/custom-hooks.ts";
 import { writeHookDirectory } from "../custom-hooks/hook-directory.ts";
 import type { Attachments } from "./attachments.ts";
 
-export interface StoredCustomHooksDeps extends MonitorDeps {
+export interface StoredCustomHooksDeps extends TaskDeps {
   readonly attachments: Attachments;
   /** Where stored hooks are unpacked to run. Undefined if this node does not run them. */
   readonly storedHooksDir?: string | undefined;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
 }
 
 /** `content` is in base64. */

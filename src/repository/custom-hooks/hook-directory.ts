@@ -1,7 +1,6 @@
 import { lstat, open, readdir, readFile, readlink, symlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { CodedError, compareUtf8, makeDir } from "../../base/index.ts";
-import { undefinedIfNotFound } from "../standalone/file-stamp.ts";
+import { CodedError, compareUtf8, makeDir, undefinedIfNotFound } from "../../base/index.ts";
 import { fsyncPath } from "../standalone/migrate-pack.ts";
 import { type HookFile, maxHookBytes, maxHookFiles } from "./custom-hooks.ts";
 

@@ -1,10 +1,9 @@
 import { lstat, readdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { type Random, randomHex } from "../../base/index.ts";
+import { type Random, randomHex, undefinedIfNotFound } from "../../base/index.ts";
 import { type CustomHooks, checkHookFiles, type HookFile } from "../custom-hooks/custom-hooks.ts";
 import { readHookDirectory, writeHookDirectory } from "../custom-hooks/hook-directory.ts";
 import type { DiskAccess, FoundRepository } from "./disk-access.ts";
-import { undefinedIfNotFound } from "./file-stamp.ts";
 import { fsyncPath } from "./migrate-pack.ts";
 import { draftPrefix } from "./repository-lifecycle.ts";
 

@@ -1,11 +1,10 @@
 import { realpath } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
-import { CodedError, type RepositoryName, toByteString } from "../../base/index.ts";
+import { CodedError, type RepositoryName, toByteString, undefinedIfNotFound } from "../../base/index.ts";
 import { allAlternates, readAlternates } from "../../git/index.ts";
 import { isObjectPool, type ObjectPools } from "../object-pools.ts";
 import { dissociate, writeAlternate } from "./alternates.ts";
 import type { DiskAccess } from "./disk-access.ts";
-import { undefinedIfNotFound } from "./file-stamp.ts";
 import { missingParts } from "./is-repository.ts";
 import { listRepositories } from "./list-repositories.ts";
 import type { StorageDirectory } from "./storage-directory.ts";

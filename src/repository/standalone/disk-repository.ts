@@ -1,10 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, type Clock, CodedError, toByteString } from "../../base/index.ts";
+import { type ByteString, type Clock, CodedError, toByteString, undefinedIfNotFound } from "../../base/index.ts";
 import { type Git, isAtLeast, type VersionDirs, type VersionView } from "../../git/index.ts";
 import { noSymbolicRefs } from "../../refs/index.ts";
 import type { ConfigReader, RepositoryConfig } from "./config-reader.ts";
-import { FileScan, StampedFile, toPath, undefinedIfNotFound } from "./file-stamp.ts";
+import { FileScan, StampedFile, toPath } from "./file-stamp.ts";
 import { missingParts } from "./is-repository.ts";
 import { RefFiles } from "./ref-files.ts";
 import { noRefs, type RefStore, type StoredRefs } from "./ref-store.ts";

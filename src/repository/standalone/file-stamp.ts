@@ -1,6 +1,6 @@
 import { type BigIntStats, lstatSync } from "node:fs";
 import { lstat } from "node:fs/promises";
-import { type ByteString, errnoOf } from "../../base/index.ts";
+import { type ByteString, undefinedIfNotFound } from "../../base/index.ts";
 
 /** File systems store times in steps of up to two seconds. Two changes within one step can look like one. */
 const timestampGranularityMs = 2500;
@@ -102,15 +102,4 @@ export class StampedFile<T> {
 export function toPath(path: ByteString): string | Buffer {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: all of ASCII
   return /^[\x00-\x7f]*$/.test(path) ? path : Buffer.from(path, "latin1");
-}
-
-/** Whether an error means that a path does not exist. */
-export function isNotFound(error: unknown): boolean {
-  const errno = errnoOf(error);
-  return errno === "ENOENT" || errno === "ENOTDIR";
-}
-
-/** A `catch` handler that turns the error for a missing path into undefined. */
-export function undefinedIfNotFound(error: unknown): undefined {
-  if (!isNotFound(error)) throw error;
 }

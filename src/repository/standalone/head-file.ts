@@ -1,7 +1,7 @@
 import { lstat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, toByteString } from "../../base/index.ts";
-import { isNotFound, toPath } from "./file-stamp.ts";
+import { type ByteString, isNotFound, toByteString } from "../../base/index.ts";
+import { toPath } from "./file-stamp.ts";
 import type { RefMoveTarget } from "./ref-move.ts";
 import { type SymbolicRefFileDeps, writeSymbolicRef } from "./symbolic-ref-file.ts";
 

@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
-import type { ByteString } from "../../base/index.ts";
-import { isNotFound, toPath } from "./file-stamp.ts";
+import { type ByteString, isNotFound } from "../../base/index.ts";
+import { toPath } from "./file-stamp.ts";
 
 /** What every repository has. */
 const parts = ["HEAD", "objects", "refs"];

@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
-import { type ByteString, displayText, toByteString } from "../../base/index.ts";
+import { type ByteString, displayText, isNotFound, toByteString } from "../../base/index.ts";
 import type { CatalogQuery } from "../../catalog/index.ts";
-import { isNotFound, toPath } from "./file-stamp.ts";
+import { toPath } from "./file-stamp.ts";
 import { missingParts } from "./is-repository.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { readdir, readFile, readlink } from "node:fs/promises";
-import { afterPollPhase, type ByteString } from "../../base/index.ts";
+import { afterPollPhase, type ByteString, isNotFound, undefinedIfNotFound } from "../../base/index.ts";
 import { isRefName, type ObjectFormat, oidLength } from "../../refs/index.ts";
-import { type FileScan, type FileStamp, isNotFound, toPath, undefinedIfNotFound } from "./file-stamp.ts";
+import { type FileScan, type FileStamp, toPath } from "./file-stamp.ts";
 
 /** The parsed content of a ref's file. */
 export type RefContent =

@@ -1,8 +1,7 @@
 import { open, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { errnoOf } from "../../base/index.ts";
+import { errnoOf, undefinedIfNotFound } from "../../base/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
-import { isNotFound } from "./file-stamp.ts";
 
 /** The `.keep` file of a pack. It stops a concurrent `git repack` from deleting the pack before its refs have moved. */
 export function keepFileOf(objectDir: string, pack: LocalPack): string {
@@ -19,7 +18,7 @@ export async function migratePack(objectDir: string, pack: LocalPack, keepText: 
     if (errnoOf(error) !== "EEXIST") throw error;
   });
   // The name is derived from the content, so a pack with this name has the same objects.
-  if (await exists(join(packDir, basename(pack.indexFile)))) return;
+  if (await stat(join(packDir, basename(pack.indexFile))).catch(undefinedIfNotFound)) return;
   for (const file of files) await rename(file, join(packDir, basename(file)));
   await fsyncPath(packDir);
 }
@@ -34,14 +33,4 @@ export async function releasePack(keepFile: string, keepText: string): Promise<v
 export async function fsyncPath(path: string | Buffer): Promise<void> {
   await using file = await open(path, "r");
   await file.sync();
-}
-
-async function exists(path: string): Promise<boolean> {
-  try {
-    await stat(path);
-    return true;
-  } catch (error) {
-    if (isNotFound(error)) return false;
-    throw error;
-  }
 }

@@ -9,9 +9,8 @@ import {
   type Rejection,
 } from "../../refs/index.ts";
 import { originRules, type WriteRequest } from "../write/write-request.ts";
-import type { RepositoryConfig } from "./config-reader.ts";
+import { hideRefsValues, type RepositoryConfig } from "./config-reader.ts";
 import type { DiskView } from "./disk-repository.ts";
-import { hideRefsValues } from "./hidden-refs.ts";
 import { protectedBranchesOf } from "./protection-config.ts";
 
 export interface PushPolicyDeps {

@@ -1,9 +1,12 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { isRunning } from "../../base/index.ts";
+import { isRunning, neverAborted } from "../../base/index.ts";
 import type { RefUpdate } from "../../refs/index.ts";
+import type { DiskRepository } from "./disk-repository.ts";
 import { releasePack } from "./migrate-pack.ts";
 import { readJournals, type StoredJournal } from "./ref-journal.ts";
+import { moveTarget, RefMove, type RefMoveDeps, type RefMoveTarget } from "./ref-move.ts";
+import { merge } from "./ref-updater.ts";
 import { killMarked, removeStaleLocks, type StaleLocksDeps } from "./stale-locks.ts";
 import type { StorageDirectory } from "./storage-directory.ts";
 import { draftSuffix } from "./symbolic-ref-file.ts";
@@ -36,4 +39,19 @@ async function recoverOne(storage: StorageDirectory, journal: StoredJournal, dep
   await rm(join(storage.journalDir, `${mark}${draftSuffix}`), { force: true });
   await rm(journal.file, { force: true });
   deps.logger.info("an interrupted update of refs was cleaned up", { relativePath });
+}
+
+/** Completes an atomic push that a crash has interrupted, if some of its refs have moved. */
+export async function finishAtomicPush(
+  repository: DiskRepository,
+  { relativePath, journalDir }: Pick<RefMoveTarget, "relativePath" | "journalDir">,
+  updates: readonly RefUpdate[],
+  deps: RefMoveDeps,
+): Promise<void> {
+  const view = await repository.read(neverAborted);
+  const { live } = await merge(view, updates, false);
+  if (live.length === 0 || live.length === updates.length) return;
+  await using move = await RefMove.begin(await moveTarget(view, relativePath, journalDir), { updates: live, atomic: true }, deps);
+  const failure = await move.move(live);
+  deps.logger.info("an atomic push that a crash had cut was completed", { relativePath, refs: live.length, problem: failure?.reason });
 }

@@ -1,8 +1,9 @@
-import { CodedError, type Random, randomHex, startDeadline } from "../../base/index.ts";
+import { CodedError, neverAborted, type Random, randomHex, startDeadline } from "../../base/index.ts";
 import type { Git, RefTransaction, VersionDirs } from "../../git/index.ts";
 import type { LocalPack, RefUpdate } from "../../refs/index.ts";
 import type { RepositoryConfig } from "./config-reader.ts";
 import { earlyWriteFailure, writeFailure } from "./disk-error.ts";
+import type { DiskView } from "./disk-repository.ts";
 import { keepFileOf, migratePack, releasePack } from "./migrate-pack.ts";
 import { RefJournal } from "./ref-journal.ts";
 import { identifyLocks, locksOf, removeStaleLocks, type StaleLocksDeps } from "./stale-locks.ts";
@@ -131,4 +132,9 @@ function formatGitError(stderr: string, gitDir: string): string {
   const lock = /Unable to create '(.+\.lock)': File exists/.exec(text)?.[1];
   if (lock === undefined) return text;
   return `${lock} exists: another git process changes the ref, or died and left the file; then remove it`;
+}
+
+/** Describes a repository to the code that moves its refs. */
+export async function moveTarget(view: DiskView, relativePath: string, journalDir: string): Promise<RefMoveTarget> {
+  return { snapshot: await view.snapshot(neverAborted), refStorage: view.config.refStorage, relativePath, journalDir };
 }

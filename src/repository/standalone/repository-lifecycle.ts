@@ -1,9 +1,8 @@
 import { chmod, lstat, mkdir, readdir, rename, rm, stat, utimes, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { type Clock, CodedError, errnoOf, makeDir, type Random, randomHex, toByteString } from "../../base/index.ts";
+import { type Clock, CodedError, errnoOf, makeDir, type Random, randomHex, toByteString, undefinedIfNotFound } from "../../base/index.ts";
 import type { CreateOptions } from "../repositories.ts";
 import { bareConfig } from "../repository-layout.ts";
-import { undefinedIfNotFound } from "./file-stamp.ts";
 import { markHeadChosen } from "./head-file.ts";
 import { missingParts } from "./is-repository.ts";
 import { fsyncPath } from "./migrate-pack.ts";

@@ -1,9 +1,9 @@
 import { lstat, readdir, readFile, rm } from "node:fs/promises";
-import { type ByteString, type Clock, displayText, neverAborted, toByteString } from "../../base/index.ts";
+import { type ByteString, type Clock, displayText, isNotFound, neverAborted, toByteString } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { isZeroOid, type RefUpdate } from "../../refs/index.ts";
 import type { RepositoryConfig } from "./config-reader.ts";
-import { isNotFound, toPath } from "./file-stamp.ts";
+import { toPath } from "./file-stamp.ts";
 import { birthOf, type HeldLocks, identityOf, type RefJournalEntry, type StoredJournal } from "./ref-journal.ts";
 
 export interface StaleLocksDeps {

@@ -1,15 +1,15 @@
-import { mkdir, writeFile } from "node:fs/promises";
+import { copyFile, link, mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { type ByteString, type Caller, type RepositoryName, randomHex, toByteString } from "../../base/index.ts";
+import { type ByteString, type Caller, makeDir, type RepositoryName, randomHex, toByteString } from "../../base/index.ts";
 import { initialHead, noSymbolicRefs, type PackedRefTable, type RefResult, type SymbolicRefs } from "../../refs/index.ts";
 import { writeHookDirectory } from "../custom-hooks/hook-directory.ts";
+import { filesBelow } from "../files-below.ts";
 import { initialRefs } from "../initial-refs.ts";
 import type { DraftOptions } from "../repositories.ts";
 import { originRules, type WriteRequest } from "../write/write-request.ts";
 import { writeFailure } from "./disk-error.ts";
 import { DiskRepository, type DiskRepositoryDeps } from "./disk-repository.ts";
 import { toPath } from "./file-stamp.ts";
-import { linkLfsObjects } from "./link-lfs-objects.ts";
 import { fsyncPath, keepFileOf, migratePack, releasePack } from "./migrate-pack.ts";
 import { checkVacant, type DraftDirectory, makeDraftDirectory, placeRepository, writeRepository } from "./repository-lifecycle.ts";
 import { StandaloneVersion } from "./standalone-version.ts";
@@ -105,4 +105,17 @@ async function writeSynced(gitDir: string, name: ByteString, content: ByteString
   await writeFile(pathOf(name), content, "latin1");
   for (let path = name; path !== "."; path = dirname(path)) await fsyncPath(pathOf(path));
   await fsyncPath(gitDir);
+}
+
+/** Gives a new git directory the LFS objects of another one. They are immutable, so both share them through hard links if possible. */
+async function linkLfsObjects(sourceDir: string, targetDir: string, signal: AbortSignal): Promise<void> {
+  const unsynced = new Set<string>();
+  for (const { path } of await filesBelow(join(sourceDir, "lfs/objects"), signal, "lfs/objects/")) {
+    signal.throwIfAborted();
+    const [from, to] = [join(sourceDir, path), join(targetDir, path)];
+    await makeDir(dirname(to));
+    await link(from, to).catch(() => copyFile(from, to));
+    for (let part = path; part !== "."; part = dirname(part)) unsynced.add(join(targetDir, part));
+  }
+  for (const path of unsynced) await fsyncPath(path);
 }

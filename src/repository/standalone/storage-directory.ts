@@ -1,9 +1,8 @@
 import { constants } from "node:fs";
 import { access, readdir, readFile, realpath, stat, statfs, writeFile } from "node:fs/promises";
 import { join, sep } from "node:path";
-import { CodedError, errnoOf, makeDir, type Random, randomHex } from "../../base/index.ts";
+import { CodedError, errnoOf, isNotFound, makeDir, type Random, randomHex, undefinedIfNotFound } from "../../base/index.ts";
 import type { StorageStatus } from "../repositories.ts";
-import { isNotFound, undefinedIfNotFound } from "./file-stamp.ts";
 
 export interface StandaloneStorage {
   readonly name: string;

@@ -1,11 +1,11 @@
 import type { Placement } from "../../base/index.ts";
-import type { NodeState } from "../../cluster/index.ts";
 import {
   confirmDrain,
   endpointsMessage,
   grpcPeerOf,
   lacksStoreProbe,
   leaseChecks,
+  type NodeState,
   parsePeerAddress,
   peerClient,
 } from "../../cluster/index.ts";

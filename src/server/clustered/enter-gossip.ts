@@ -1,6 +1,6 @@
 import { CodedError, packageVersion, startDeadline } from "../../base/index.ts";
-import type { ClusterLocation } from "../../cluster/index.ts";
 import {
+  type ClusterLocation,
   checkSameStore,
   checkStorageName,
   clusterIdCodec,

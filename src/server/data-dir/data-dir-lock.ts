@@ -1,6 +1,15 @@
-import { linkSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { linkSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { CodedError, errnoOf, identifyProcess, isRunning, type ProcessIdentity, type Random, randomHex } from "../../base/index.ts";
+import {
+  CodedError,
+  errnoOf,
+  identifyProcess,
+  isRunning,
+  type ProcessIdentity,
+  type Random,
+  randomHex,
+  readFileIfExists,
+} from "../../base/index.ts";
 
 interface Holder extends ProcessIdentity {
   /** Name of the node, once it has one. */
@@ -75,7 +84,7 @@ function tryLink(from: string, to: string): boolean {
 
 /** Removes the lock of a process that is no longer running. Errors: `data_dir_in_use` if its holder is running. */
 function removeStaleLock(lockFile: string, aside: string): void {
-  const content = read(lockFile);
+  const content = readFileIfExists(lockFile);
   if (content === undefined) return;
   const holder = parse(content);
   if (holder && isRunning(holder)) {
@@ -92,17 +101,8 @@ function removeStaleLock(lockFile: string, aside: string): void {
     throw error;
   }
   // Another node may have replaced the stale lock since it was read. Then a live lock was moved, so restore it.
-  if (read(aside) !== content) tryLink(aside, lockFile);
+  if (readFileIfExists(aside) !== content) tryLink(aside, lockFile);
   rmSync(aside, { force: true });
-}
-
-function read(file: string): string | undefined {
-  try {
-    return readFileSync(file, "utf8");
-  } catch (error) {
-    if (errnoOf(error) === "ENOENT") return undefined;
-    throw error;
-  }
 }
 
 function parse(text: string): Holder | undefined {

@@ -6,8 +6,7 @@ import type { ObjectStore } from "../../objectstore/index.ts";
 import { type LocalPack, maxRefTableBytes } from "../../refs/index.ts";
 import { type Artifact, digestOfBytes, type Pack } from "../records/generation.ts";
 import { type ArtifactExt, artifactKey, artifactName } from "../records/keys.ts";
-import { withLabel } from "../records/labels.ts";
-import { objectsFromBase } from "../records/pack-roles.ts";
+import { objectsFromBase, withLabel } from "../records/labels.ts";
 import { Download, type DownloadDeps, type DownloadSink } from "./download.ts";
 
 /** The reverse index of a pack with fewer objects is not stored. */

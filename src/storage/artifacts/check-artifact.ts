@@ -1,7 +1,5 @@
-import type { ObjectStore } from "../../objectstore/index.ts";
-import { digestOfObject, findObject, inBatches } from "../../objectstore/index.ts";
-import type { Artifact, Generation } from "../records/generation.ts";
-import { artifactsOf } from "../records/generation.ts";
+import { digestOfObject, findObject, inBatches, type ObjectStore } from "../../objectstore/index.ts";
+import { type Artifact, artifactsOf, type Generation } from "../records/generation.ts";
 import { artifactKey, parseArtifactName } from "../records/keys.ts";
 
 /** The first object file of a generation that is missing from the store or has the wrong size. */

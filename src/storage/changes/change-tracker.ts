@@ -1,16 +1,12 @@
-import { backoffMs, type Clock, CodedError, type Random, sharedAbortController, withJitter } from "../../base/index.ts";
+import { backoffMs, CodedError, sharedAbortController, withJitter } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
-import type { Logger } from "../../observability/index.ts";
-import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
+import { type TaskDeps, TaskTracker } from "../../tasks/index.ts";
 import type { Generation } from "../records/generation.ts";
 import { encodeRepositoryPath } from "../records/keys.ts";
 import { type ChangeScope, markCoversMs, writeChangeMark } from "./change-marks.ts";
 
-export interface ChangeTrackerDeps extends MonitorDeps {
+export interface ChangeTrackerDeps extends TaskDeps {
   readonly store: ObjectStore;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
 }
 
 const firstRetryMs = 1000;

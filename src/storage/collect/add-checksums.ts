@@ -1,10 +1,10 @@
 import { CodedError } from "../../base/index.ts";
 import { listAll } from "../../objectstore/index.ts";
 import { type ChangeDeps, type ChangeOptions, changeRepository } from "../commit/change-repository.ts";
+import { checkNotLost, type LostRecordsDeps } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import { checksumFormat } from "../records/generation-codec.ts";
 import { decodeRepositoryPath, markersPrefix, parseMarkerName } from "../records/keys.ts";
-import { checkNotLost, type LostRecordsDeps } from "./check-not-lost.ts";
 
 /**
  * Writes a record that changes nothing for each live repository of a pool whose newest record has no checksum. Call it only while

@@ -2,12 +2,12 @@ import { inBatches, type ListedObject } from "../../objectstore/index.ts";
 import { changeRepository } from "../commit/change-repository.ts";
 import { gcEpochSlack } from "../commit/commit-blocker.ts";
 import { parseLfsKey } from "../lfs/lfs-keys.ts";
+import { checkNotLost } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import { checksumFormat } from "../records/generation-codec.ts";
 import { parseArtifactName } from "../records/keys.ts";
 import { markerKeys, writeMarkers, writeTombstone } from "../records/markers.ts";
 import { writtenAtMs } from "../records/retained-names.ts";
-import { checkNotLost } from "./check-not-lost.ts";
 import { listPoolFiles, type PoolFiles } from "./pool-files.ts";
 import { type CollectDeps, ignoreRaces, type Member, PoolMembers, type PoolMembersOptions } from "./pool-members.ts";
 

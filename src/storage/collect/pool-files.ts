@@ -1,5 +1,4 @@
-import type { ListedObject, ObjectStore } from "../../objectstore/index.ts";
-import { listAll } from "../../objectstore/index.ts";
+import { type ListedObject, listAll, type ObjectStore } from "../../objectstore/index.ts";
 import { attachmentKey, inheritanceKey, lfsPrefix, parseLfsKey } from "../lfs/lfs-keys.ts";
 import { artifactsPrefix, parseArtifactName } from "../records/keys.ts";
 import { withoutLabel } from "../records/labels.ts";

@@ -2,7 +2,7 @@ import { CodedError, randomHex } from "../../base/index.ts";
 import { findObject, listAll } from "../../objectstore/index.ts";
 import { adoptOutcome, type ChangeDeps, type ChangeOptions, newTransaction } from "../commit/change-repository.ts";
 import { isExpired, removeRepository } from "../lifecycle/lifecycle.ts";
-import { damageError } from "../records/damage-error.ts";
+import { checkNotLost, damageError, type LostRecordsDeps } from "../records/damage-error.ts";
 import { firstGeneration } from "../records/first-generation.ts";
 import { artifactsOf, type Generation } from "../records/generation.ts";
 import { lastOfIncarnation } from "../records/incarnation-span.ts";
@@ -22,7 +22,6 @@ import { findMarker } from "../records/markers.ts";
 import { readRetained, restoreMarginMs } from "../records/retained-names.ts";
 import { fillSlot } from "../records/slot.ts";
 import { successor } from "../records/successor.ts";
-import { checkNotLost, type LostRecordsDeps } from "./check-not-lost.ts";
 import type { PoolFiles } from "./pool-files.ts";
 
 export interface CollectRequest {

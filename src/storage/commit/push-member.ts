@@ -1,7 +1,6 @@
 import { type ByteString, type CodedError, linkSignals } from "../../base/index.ts";
 import type { RefResult, Rejection } from "../../refs/index.ts";
-import type { Generation, Pack } from "../records/generation.ts";
-import { artifactNames } from "../records/generation.ts";
+import { artifactNames, type Generation, type Pack } from "../records/generation.ts";
 import { commitBlocker } from "./commit-blocker.ts";
 import type { PublishRequest, PublishResult } from "./publish-request.ts";
 import type { PushRules } from "./push-rules.ts";

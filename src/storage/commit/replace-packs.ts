@@ -1,8 +1,7 @@
 import { allOrAbort, CodedError, randomHex } from "../../base/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
 import { uploadCommitGraph, uploadPack } from "../artifacts/artifacts.ts";
-import type { Artifact, Generation, Pack } from "../records/generation.ts";
-import { artifactNames } from "../records/generation.ts";
+import { type Artifact, artifactNames, type Generation, type Pack } from "../records/generation.ts";
 import { idByteCount } from "../records/keys.ts";
 import type { Content } from "../records/successor.ts";
 import { type ChangeDeps, type ChangeOptions, changeRepository } from "./change-repository.ts";

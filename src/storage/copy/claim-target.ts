@@ -2,11 +2,11 @@ import { CodedError, randomHex } from "../../base/index.ts";
 import { clusterIdKey, isStoreKey, listPages, type ObjectStore } from "../../objectstore/index.ts";
 import { checkpointsPrefix, idByteCount, leasesPrefix, repositoriesPrefix } from "../records/keys.ts";
 import { readClusterId, reserveForCopy, unopenedCopy } from "../records/recorded-id.ts";
-import { checkNotDiverged } from "./check-divergence.ts";
 import { type RecordedCopyState, readCopyState, writeCopyState } from "./copy-state.ts";
 import { hasPrefix } from "./listing.ts";
 import { checkLayout } from "./other-layout.ts";
 import { type CopyDeps, takenOver } from "./pass.ts";
+import { checkNotDiverged } from "./repository-copier.ts";
 import { identityOfServed } from "./store-identity.ts";
 
 /** Keys that belong to the nodes which run on one store. */

@@ -1,7 +1,6 @@
 import { CodedError } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
-import type { Generation } from "../records/generation.ts";
-import { digestOfBytes } from "../records/generation.ts";
+import { digestOfBytes, type Generation } from "../records/generation.ts";
 import { decodeGeneration, generationLimits } from "../records/generation-codec.ts";
 import { encodeRepositoryPath, generationsPrefix, slotKey, slotOfKey } from "../records/keys.ts";
 

@@ -2,8 +2,14 @@ import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { CodedError } from "../../base/index.ts";
-import type { ObjectStore } from "../../objectstore/index.ts";
-import { clusterIdKey, type OpenObjectStoreDeps, openFilesystemStore, openObjectStore, redactStoreUrl } from "../../objectstore/index.ts";
+import {
+  clusterIdKey,
+  type ObjectStore,
+  type OpenObjectStoreDeps,
+  openFilesystemStore,
+  openObjectStore,
+  redactStoreUrl,
+} from "../../objectstore/index.ts";
 import { repositoriesPrefix } from "../records/keys.ts";
 import { copyBetweenStores } from "./copy-between-stores.ts";
 import type { CopyCounts, CopyObserver } from "./pass.ts";

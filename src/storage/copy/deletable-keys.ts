@@ -1,7 +1,6 @@
 import { findObject, listAll } from "../../objectstore/index.ts";
 import { attachmentsPrefix, forksOfAcceptedKey, parseLfsKey } from "../lfs/lfs-keys.ts";
-import type { Generation } from "../records/generation.ts";
-import { artifactsOf } from "../records/generation.ts";
+import { artifactsOf, type Generation } from "../records/generation.ts";
 import { artifactKey, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeTimesPrefix, tombstonesPrefix } from "../records/keys.ts";
 import { listNewestSlot, readSlot } from "./copied-slot.ts";
 import { contentKeyOf } from "./copy-lfs.ts";

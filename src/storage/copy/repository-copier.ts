@@ -1,14 +1,12 @@
 import { Backoff, CodedError } from "../../base/index.ts";
 import type { ListedObject } from "../../objectstore/index.ts";
 import { retries } from "../artifacts/download-range.ts";
-import type { Generation } from "../records/generation.ts";
-import { artifactsOf } from "../records/generation.ts";
+import { artifactsOf, type Generation } from "../records/generation.ts";
 import { replacesContent } from "../records/generation-reader.ts";
-import { artifactKey, slotKey, slotOfKey } from "../records/keys.ts";
+import { artifactKey, decodeRepositoryPath, repositoriesPrefix, slotKey, slotOfKey } from "../records/keys.ts";
 import { isPlaceholder } from "../repair/check-chain.ts";
-import { diverged, encodedPathOf } from "./check-divergence.ts";
 import { listNewestSlot, readSlot, type SlotContent } from "./copied-slot.ts";
-import { forEachParallel, type Listings, listBoth } from "./listing.ts";
+import { foldersOf, forEachParallel, type Listings, listBoth, type StorePair } from "./listing.ts";
 import type { Pass } from "./pass.ts";
 import type { PoolCopier } from "./pool-copier.ts";
 import { surplus, type Transfer } from "./transfer.ts";
@@ -194,4 +192,36 @@ export class RepositoryCopier {
       await backoff.wait(signal);
     }
   }
+}
+
+/**
+ * Checks that the source has the newest record of each repository in the target, and so all its predecessors. Reads a record only if the
+ * lists differ, or if the source wrote it since `currentAtMs`. Errors: `failed_precondition`.
+ */
+export async function checkNotDiverged({ source, target }: StorePair, currentAtMs: number, signal: AbortSignal): Promise<void> {
+  const check = async (folder: string, limited: AbortSignal) => {
+    const encodedPath = encodedPathOf(folder);
+    const [theirs, ours] = await Promise.all([listNewestSlot(source, encodedPath, limited), listNewestSlot(target, encodedPath, limited)]);
+    if (!ours || (theirs?.n === ours.n && theirs.sizeBytes === ours.sizeBytes && theirs.lastModifiedMs < currentAtMs)) return;
+    const [original, copy] = await Promise.all([source, target].map((store) => readSlot(store, encodedPath, ours.n, limited)));
+    const isAhead = !original && (theirs?.n ?? 0) <= ours.n;
+    if (isAhead || (original?.generation && copy?.generation && original.digest !== copy.digest)) throw diverged(encodedPath, ours.n);
+  };
+  await forEachParallel(foldersOf(target, repositoriesPrefix, signal), check, signal);
+}
+
+/** The encoded path in a folder `repos/K/`. */
+function encodedPathOf(folder: string): string {
+  return folder.slice(repositoriesPrefix.length, -1);
+}
+
+function diverged(encodedPath: string, generation: number): CodedError {
+  return new CodedError(
+    "failed_precondition",
+    "the target has diverged: it has a generation that the source lacks; copy to an empty store",
+    {
+      repository: decodeRepositoryPath(encodedPath) ?? encodedPath,
+      generation,
+    },
+  );
 }

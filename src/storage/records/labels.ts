@@ -2,6 +2,9 @@ import type { PackLayer } from "../../refs/index.ts";
 import type { Artifact, Pack } from "./generation.ts";
 import { parseArtifactName } from "./keys.ts";
 
+/** What a pack held at the last full repack, or that it was added since. */
+type PackRole = PackLayer | "unreachable" | "added";
+
 // A label says what an artifact holds. It replaces the first half of the transaction id in the artifact's name, where every version
 // accepts and preserves it. Labels only steer maintenance: what a fork or a clone takes over is always verified.
 
@@ -36,4 +39,21 @@ export function coveredObjects(commitGraph: Artifact): number | undefined {
 
 function txidOf({ name }: Artifact): string {
   return parseArtifactName(name)?.txid ?? "";
+}
+
+/** The role of each pack of a generation. The base pack is the first with a bitmap, and the other results of its repack precede it. */
+export function packRoles(packs: readonly Pack[]): readonly PackRole[] {
+  const base = packs.findIndex(({ bitmap }) => bitmap !== undefined);
+  return packs.map((pack, at) => (at > base ? "added" : at === base ? "base" : (layerOf(pack) ?? "unreachable")));
+}
+
+/** Those of a generation's packs that have one of these roles. */
+export function packsInRoles(packs: readonly Pack[], ...wanted: readonly PackRole[]): readonly Pack[] {
+  const roles = packRoles(packs);
+  return packs.filter((_, at) => wanted.includes(roles[at] as PackRole));
+}
+
+/** The number of objects in the base pack and in the packs added since. It grows with each push until the next full repack. */
+export function objectsFromBase(packs: readonly Pack[]): number {
+  return packsInRoles(packs, "base", "added").reduce((sum, { objectCount }) => sum + objectCount, 0);
 }

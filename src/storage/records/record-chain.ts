@@ -1,6 +1,5 @@
 import { Backoff, type Clock, CodedError, type Random, randomHex, startDeadline } from "../../base/index.ts";
-import type { ListedObject, ObjectStore } from "../../objectstore/index.ts";
-import { listAll } from "../../objectstore/index.ts";
+import { type ListedObject, listAll, type ObjectStore } from "../../objectstore/index.ts";
 import { damageError } from "./damage-error.ts";
 import { digestOfBytes } from "./generation.ts";
 

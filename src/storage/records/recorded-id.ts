@@ -1,6 +1,5 @@
 import { CodedError, type Random, randomHex } from "../../base/index.ts";
-import type { ObjectStore } from "../../objectstore/index.ts";
-import { clusterIdKey } from "../../objectstore/index.ts";
+import { clusterIdKey, type ObjectStore } from "../../objectstore/index.ts";
 import { idByteCount, isId, urlSecretKey } from "./keys.ts";
 
 /** The content of `cluster-id` in a copy that no node has served. Releases that do not know copies take it for damage, and do not start. */

@@ -1,9 +1,7 @@
 import { CodedError } from "../../base/index.ts";
-import type { ObjectStore } from "../../objectstore/index.ts";
-import { findObject } from "../../objectstore/index.ts";
+import { findObject, type ObjectStore } from "../../objectstore/index.ts";
 import { ifDamaged } from "./damage-error.ts";
-import type { Generation } from "./generation.ts";
-import { artifactsOf } from "./generation.ts";
+import { artifactsOf, type Generation } from "./generation.ts";
 import type { GenerationReader } from "./generation-reader.ts";
 import { encodeRepositoryPath, slotKey } from "./keys.ts";
 import { needsUpgrade } from "./successor.ts";

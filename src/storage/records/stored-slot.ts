@@ -1,7 +1,6 @@
 import { CodedError } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
-import type { Generation } from "./generation.ts";
-import { digestOfBytes } from "./generation.ts";
+import { digestOfBytes, type Generation } from "./generation.ts";
 import { generationLimits } from "./generation-codec.ts";
 import type { GenerationReader } from "./generation-reader.ts";
 import { encodeRepositoryPath, slotKey } from "./keys.ts";

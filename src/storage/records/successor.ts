@@ -1,6 +1,5 @@
 import { CodedError } from "../../base/index.ts";
-import type { Change, Generation } from "./generation.ts";
-import { artifactsOf } from "./generation.ts";
+import { artifactsOf, type Change, type Generation } from "./generation.ts";
 import type { GenerationDraft } from "./generation-codec.ts";
 
 /** The transaction that writes a record. */

@@ -1,6 +1,5 @@
 import { parseJson } from "../../base/index.ts";
-import type { ObjectStore } from "../../objectstore/index.ts";
-import { digestOfObject, findObject, listAll } from "../../objectstore/index.ts";
+import { digestOfObject, findObject, listAll, type ObjectStore } from "../../objectstore/index.ts";
 import { readInheritance } from "../lfs/inheritance.ts";
 import { contentsPrefix, forksOfAcceptedKey, lfsLocksPrefix, lfsObjectKey } from "../lfs/lfs-keys.ts";
 import { ifDamaged } from "../records/damage-error.ts";

@@ -1,6 +1,5 @@
 import { type ChangeDeps, type ChangeOptions, changeRepository } from "../commit/change-repository.ts";
-import type { Artifact, Generation, Pack } from "../records/generation.ts";
-import { artifactsOf } from "../records/generation.ts";
+import { type Artifact, artifactsOf, type Generation, type Pack } from "../records/generation.ts";
 import { parseArtifactName } from "../records/keys.ts";
 
 /** Whether an artifact only makes git faster. Compaction rebuilds such files. */

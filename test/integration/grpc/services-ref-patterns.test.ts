@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
-import { compileRefPattern } from "../../../src/operations/read/refs/ref-pattern.ts";
+import { compileRefPattern } from "../../../src/operations/read/refs/glob.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "ref-patterns-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));

@@ -1,4 +1,4 @@
-import { paxHeader } from "../../../src/operations/read/archives/tar-header.ts";
+import { paxHeader } from "../../../src/operations/read/archives/write-tar.ts";
 import type { GitalyCaller } from "../grpc/gitaly-scene.ts";
 
 /** The tar entry of an empty file, or of a symbolic link. */

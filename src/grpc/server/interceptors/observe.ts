@@ -3,6 +3,10 @@ import type { Clock } from "../../../base/index.ts";
 import { callStatusOf } from "../errors.ts";
 import type { Interceptor, RpcMethod, ServerCall } from "../server-call.ts";
 
+const periodic = new Set(
+  ["Status", "Probe", "DialBack", "RecallLease", "Bootstrap"].map((method) => `gitaly_gossip.v1.ClusterService/${method}`),
+);
+
 export interface CallOutcome {
   readonly code: status;
   /** Undefined if the call succeeded. */
@@ -39,4 +43,9 @@ export function observe(clock: Clock, observers: readonly ((method: RpcMethod) =
       notifyEnded(status.OK, undefined);
     };
   };
+}
+
+/** Whether a method reports the node's status or is routine between nodes. Such calls are frequent, and their responses rarely change. */
+export function isStatusMethod({ name, service }: RpcMethod): boolean {
+  return service.startsWith("grpc.") || periodic.has(name);
 }

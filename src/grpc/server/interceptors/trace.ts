@@ -1,9 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import type { Tracer } from "../../../observability/index.ts";
-import { codeName } from "../code-name.ts";
-import { callStatusOf, RedirectStatus } from "../errors.ts";
+import { callStatusOf, codeName, RedirectStatus } from "../errors.ts";
 import { type Interceptor, metadataText } from "../server-call.ts";
-import { isStatusMethod } from "../status-methods.ts";
+import { isStatusMethod } from "./observe.ts";
 
 /** Statuses that show a fault of the node, not of the caller. */
 const faults: ReadonlySet<status> = new Set([

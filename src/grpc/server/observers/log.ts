@@ -1,10 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import type { LogFields, Logger } from "../../../observability/index.ts";
-import { codeName } from "../code-name.ts";
-import { decisiveError, RedirectStatus } from "../errors.ts";
-import type { CallObserver, CallOutcome } from "../interceptors/observe.ts";
+import { codeName, decisiveError, RedirectStatus } from "../errors.ts";
+import { type CallObserver, type CallOutcome, isStatusMethod } from "../interceptors/observe.ts";
 import { metadataText, type RpcMethod, type ServerCall } from "../server-call.ts";
-import { isStatusMethod } from "../status-methods.ts";
 
 /** Maps logged request metadata to the names of the log fields. */
 const loggedMetadata = [

@@ -1,6 +1,6 @@
 import { status } from "@grpc/grpc-js";
 import type { Metrics } from "../../../observability/index.ts";
-import { codeName } from "../code-name.ts";
+import { codeName } from "../errors.ts";
 import type { CallObserver } from "../interceptors/observe.ts";
 import type { RpcMethod } from "../server-call.ts";
 

@@ -4,7 +4,16 @@ import type { LFSPointer } from "../../../proto/gen/gitaly/LFSPointer.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { take } from "./blob-items.ts";
-import { maxLfsPointerBytes, parseLfsPointer } from "./gitaly-lfs-pointer.ts";
+
+/** A parsed Git LFS pointer. */
+interface LfsPointer {
+  /** The SHA-256 of the LFS object. */
+  readonly fileOid: string;
+  readonly fileBytes: string;
+}
+
+/** Gitaly takes no larger blob for a pointer. */
+export const maxLfsPointerBytes = 200;
 
 const messageBytes = 400;
 
@@ -32,4 +41,14 @@ export function lfsPointers(
     for await (const pointer of read) if (pointer) yield pointer;
   })();
   return chunkedAsync(take(pointers, limit), () => messageBytes);
+}
+
+/** Parses an LFS pointer by the rule of Gitaly's blob RPCs, which differs from git-lfs's. Undefined if `content` is not one. */
+function parseLfsPointer(content: Uint8Array): LfsPointer | undefined {
+  if (content.length > maxLfsPointerBytes) return undefined;
+  const text = Buffer.from(content).toString("latin1");
+  if (!text.startsWith("version https://git-lfs.github.com/spec")) return undefined;
+  const fileOid = /^oid sha256:([0-9a-f]{64})$/m.exec(text)?.[1];
+  const fileBytes = /^size ([0-9]{1,18})$/m.exec(text)?.[1];
+  return fileOid === undefined || fileBytes === undefined ? undefined : { fileOid, fileBytes };
 }

@@ -2,8 +2,7 @@ import { listAll } from "../../../operations/read/index.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { maxLfsPointerBytes } from "./gitaly-lfs-pointer.ts";
-import { lfsPointers } from "./lfs-pointers.ts";
+import { lfsPointers, maxLfsPointerBytes } from "./lfs-pointers.ts";
 
 /** ListAllLFSPointers: every LFS pointer in the repository, including unreachable ones. */
 export function listAllLfsPointers(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {

@@ -3,8 +3,7 @@ import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkListRevisions } from "./check-list-revisions.ts";
-import { maxLfsPointerBytes } from "./gitaly-lfs-pointer.ts";
-import { lfsPointers } from "./lfs-pointers.ts";
+import { lfsPointers, maxLfsPointerBytes } from "./lfs-pointers.ts";
 
 /** ListLFSPointers: the LFS pointers reachable from the revisions. */
 export function listLfsPointers(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {

@@ -4,8 +4,8 @@ import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
+import { splitBytes } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { splitBytes } from "../split-bytes.ts";
 
 /** GetCommitMessages: for each commit a message with its id as requested, then the full commit message in chunks. */
 export function getCommitMessages(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {

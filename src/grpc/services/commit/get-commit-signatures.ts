@@ -3,9 +3,9 @@ import { readSignatureClaims, type Verify } from "../../../git/index.ts";
 import { readObjects, splitSignature } from "../../../operations/read/index.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
+import { splitBytes } from "../chunked.ts";
 import { checkObjectId } from "../object-id.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { splitBytes } from "../split-bytes.ts";
 import { parseCommit } from "./parse-commit.ts";
 
 const maxVerificationKeys = 256;

@@ -4,8 +4,8 @@ import type { RawBlameError } from "../../../proto/gen/gitaly/RawBlameError.ts";
 import { checkRevision, oidLength } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
 import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
+import { splitBytes } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { splitBytes } from "../split-bytes.ts";
 import { localPath } from "./local-path.ts";
 
 /** This many commit ids fit on a command line. */

@@ -6,10 +6,9 @@ import type { ConflictFileHeader } from "../../../proto/gen/gitaly/ConflictFileH
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { checkRequired } from "../check-required.ts";
-import { chunkedAsync } from "../chunked.ts";
+import { chunkedAsync, splitBytes } from "../chunked.ts";
 import { findCommit } from "../find-commit.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { splitBytes } from "../split-bytes.ts";
 
 const maxMessageBytes = 128 * 1024;
 

@@ -5,7 +5,7 @@ import { byteStrings } from "../byte-strings.ts";
 import { chunkedAsync } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
-import { fileBytes } from "./file-bytes.ts";
+import { fileBytes } from "./diff-messages.ts";
 
 /** CommitDelta: the files that differ between two commits, without their content. */
 export function commitDelta(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {

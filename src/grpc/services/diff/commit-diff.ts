@@ -4,8 +4,7 @@ import { type CallContext, type RequestOf, type ResponseOf, targetRepository } f
 import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
-import { ignoredSpaces } from "./ignored-space.ts";
-import { splitPatch } from "./split-patch.ts";
+import { ignoredSpaces, splitPatch } from "./diff-messages.ts";
 
 /** Upper bounds on the limits in a request. */
 const maxLimits = {

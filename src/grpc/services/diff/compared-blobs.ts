@@ -5,7 +5,7 @@ import type { DiffBlobsRequest__Output } from "../../../proto/gen/gitaly/DiffBlo
 import { checkRevision, isZeroOid, oidLength } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { objectIdProblem } from "../object-id.ts";
-import { statusNames } from "./status-names.ts";
+import { statusNames } from "./diff-messages.ts";
 
 const fileMode = 0o100644;
 

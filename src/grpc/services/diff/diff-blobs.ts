@@ -3,8 +3,7 @@ import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { type BinaryPair, checkBlobs, comparedBlobs } from "./compared-blobs.ts";
-import { ignoredSpaces } from "./ignored-space.ts";
-import { splitPatch } from "./split-patch.ts";
+import { ignoredSpaces, splitPatch } from "./diff-messages.ts";
 
 type Patch = BlobDiff["patch"];
 

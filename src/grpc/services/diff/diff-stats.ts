@@ -4,7 +4,7 @@ import { type CallContext, type RequestOf, type ResponseOf, targetRepository } f
 import { chunkedAsync } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
-import { ignoredSpaces } from "./ignored-space.ts";
+import { ignoredSpaces } from "./diff-messages.ts";
 
 /** DiffStats: how many lines of each file differ between two commits. */
 export function diffStats(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {

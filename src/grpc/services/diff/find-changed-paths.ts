@@ -7,8 +7,7 @@ import { type CallContext, type RequestOf, type ResponseOf, targetRepository } f
 import { chunkedAsync } from "../chunked.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { fileBytes } from "./file-bytes.ts";
-import { statusNames } from "./status-names.ts";
+import { fileBytes, statusNames } from "./diff-messages.ts";
 
 /** FindChangedPaths: the files that differ between trees, or between commits and their parents. */
 export function findChangedPaths(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {

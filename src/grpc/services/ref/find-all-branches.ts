@@ -4,7 +4,7 @@ import { openForRead, type RepositoryVersion } from "../../../repository/index.t
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
-import { checkPatternSizes } from "./check-pattern-sizes.ts";
+import { checkPatternSizes } from "./check-patterns.ts";
 import { defaultBranch } from "./default-branch.ts";
 
 /** FindAllBranches: local and remote branches with their commits; on request only those that are merged into the default branch. */

@@ -6,8 +6,7 @@ import { type CallContext, type RequestOf, type ResponseOf, targetRepository } f
 import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
-import { checkExcluded } from "./check-excluded.ts";
-import { checkPatternSizes } from "./check-pattern-sizes.ts";
+import { checkExcluded, checkPatternSizes } from "./check-patterns.ts";
 import { pageTokenErrorPrefix, paginateRefs, seekToPage, takeRefPage } from "./ref-page.ts";
 
 /** FindLocalBranches: the branches with their commits, by name or by the date of the commit. */

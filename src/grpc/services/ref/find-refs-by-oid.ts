@@ -4,7 +4,7 @@ import { checkRevision, oidLength, type RefEntry } from "../../../refs/index.ts"
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { checkPatternSizes } from "./check-pattern-sizes.ts";
+import { checkPatternSizes } from "./check-patterns.ts";
 
 const orders: ReadonlyMap<string, RefOrder["by"]> = new Map([
   ["", "name"],

@@ -4,8 +4,8 @@ import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
+import { splitBytes } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { splitBytes } from "../split-bytes.ts";
 
 /** GetTagMessages: for each annotated tag a message with its id, followed by the full text in chunks. */
 export function getTagMessages(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {

@@ -11,7 +11,7 @@ import { type CallContext, targetRepository } from "../../server/index.ts";
 import { chunked, chunkedBatches } from "../chunked.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { checkExcluded } from "./check-excluded.ts";
+import { checkExcluded } from "./check-patterns.ts";
 import { pageTokenErrorPrefix, pageWindow, paginateRefs } from "./ref-page.ts";
 
 const maxPatterns = 4096;

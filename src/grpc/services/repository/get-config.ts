@@ -1,7 +1,7 @@
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
+import { splitBytes } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { splitBytes } from "../split-bytes.ts";
 
 /** GetConfig: the repository's `config` file. In a cluster, that of a new repository. */
 export function getConfig(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {

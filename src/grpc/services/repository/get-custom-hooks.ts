@@ -1,7 +1,7 @@
 import { hookArchive } from "../../../operations/read/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
+import { splitBytes } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { splitBytes } from "../split-bytes.ts";
 
 /** GetCustomHooks: a tar archive of the repository's hooks, or no message if it has none. */
 export function getCustomHooks(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {

@@ -1,8 +1,8 @@
 import { readBlob } from "../../../operations/read/index.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
+import { splitBytes } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { splitBytes } from "../split-bytes.ts";
 
 /** GetInfoAttributes: the `.gitattributes` file of HEAD, or one empty message. */
 export function getInfoAttributes(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {

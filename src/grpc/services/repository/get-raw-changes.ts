@@ -9,7 +9,7 @@ import { checkRevision, isZeroOid } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, targetRepository } from "../../server/index.ts";
 import { chunkedAsync } from "../chunked.ts";
-import { fileBytes } from "../diff/file-bytes.ts";
+import { fileBytes } from "../diff/diff-messages.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 

@@ -1,4 +1,4 @@
-import { splitBytes } from "../split-bytes.ts";
+import { splitBytes } from "../chunked.ts";
 
 /** Puts the bytes of `chunks` into response messages of at most 128 KiB each. */
 export async function* dataMessages(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): AsyncGenerator<{ data: Uint8Array }> {

@@ -1,6 +1,6 @@
 import type { ProgramOutput } from "../../../git/index.ts";
 import type { ExitStatus } from "../../../proto/gen/gitaly/ExitStatus.ts";
-import { splitBytes } from "../split-bytes.ts";
+import { splitBytes } from "../chunked.ts";
 import { programFailure } from "./program-failure.ts";
 
 /** A response message of the SSH RPCs. Exactly one field is set. */

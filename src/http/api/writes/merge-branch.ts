@@ -8,8 +8,7 @@ import { ApiError } from "../api-error.ts";
 import { operation } from "../operation.ts";
 import { resolveCommitId } from "../reads/open.ts";
 import { changeRef } from "../refs/change-ref.ts";
-import { authorSchema, toSignature } from "../schemas/author.ts";
-import { maxMessageBytes } from "../schemas/commit.ts";
+import { authorSchema, maxMessageBytes, toSignature } from "../schemas/commit.ts";
 import { formatText, textInputBytes, textInputSchema, textOrBase64 } from "../schemas/text.ts";
 import { checkParent, newCommitResponse, newCommitSchema } from "./new-commit.ts";
 

@@ -11,8 +11,7 @@ import { RelativeTime } from "../layout/relative-time.tsx";
 import { TableHead } from "../layout/table-head.tsx";
 import type { Pages, PagesDeps } from "../page.ts";
 import { createPage, NewRepository, newPage } from "./new-repository.tsx";
-import { storageOf } from "./storage-of.ts";
-import { type VisibleRepositories, visibleRepositories } from "./visible-repositories.ts";
+import { storageOf, type VisibleRepositories, visibleRepositories } from "./visible-repositories.ts";
 
 const pageSize = 100;
 const title = "Repositories · gitaly";

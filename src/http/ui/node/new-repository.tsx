@@ -9,7 +9,7 @@ import { GitCommands } from "../layout/git-commands.tsx";
 import { linkedRepository, pageUrl } from "../layout/page-url.ts";
 import { withTimeLimit } from "../layout/with-time-limit.ts";
 import type { PagesDeps } from "../page.ts";
-import { storageOf } from "./storage-of.ts";
+import { storageOf } from "./visible-repositories.ts";
 
 interface NewRepositoryProps {
   readonly basePath: string;

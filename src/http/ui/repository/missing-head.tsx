@@ -4,7 +4,7 @@ import { shortRefName } from "../../../refs/index.ts";
 import { Command } from "../layout/command.tsx";
 import { pageUrl } from "../layout/page-url.ts";
 import type { PageLocation } from "./repository-view.ts";
-import { shortRevision } from "./short-revision.ts";
+import { shortRevision } from "./revision-names.ts";
 
 /** Where to go in a repository that has refs, but lacks its default branch. */
 export function MissingHead({ view: { repository, fullName } }: { readonly view: PageLocation }): Child {

@@ -5,10 +5,8 @@ import { shortRefName } from "../../../refs/index.ts";
 import { pageUrl } from "../layout/page-url.ts";
 import { plainText } from "../layout/plain-text.ts";
 import type { Page } from "../page.ts";
-import { firstRefs } from "./first-refs.ts";
-import { namesCommit } from "./names-commit.ts";
 import { openView, type PageLocation } from "./repository-view.ts";
-import { shortRevision } from "./short-revision.ts";
+import { firstRefs, namesCommit, shortRevision } from "./revision-names.ts";
 
 /** The maximum number of branches, and of tags, in the menu. Their own pages list all of them. */
 const maxMenuRefs = 50;

@@ -1,5 +1,5 @@
 import { CodedError, decodeLfsPointer, lfsPointerCutoffBytes } from "../../../base/index.ts";
-import { readAll } from "../read-all.ts";
+import { readAll } from "../byte-stream.ts";
 import type { TarHeader, TarReader } from "./tar-reader.ts";
 
 /** The content of an LFS object. */

@@ -1,10 +1,8 @@
 import { CodedError, displayText, toByteString } from "../../../base/index.ts";
 import { type HookFile, maxHookBytes, maxHookFiles } from "../../../repository/index.ts";
-import { ByteStream } from "../byte-stream.ts";
-import { readAll } from "../read-all.ts";
-import { paxHeader } from "./tar-header.ts";
+import { ByteStream, readAll } from "../byte-stream.ts";
 import { TarReader } from "./tar-reader.ts";
-import { type TarEntry, writeTar } from "./write-tar.ts";
+import { paxHeader, type TarEntry, writeTar } from "./write-tar.ts";
 
 const root = "custom_hooks/";
 /** Includes the tar headers. */

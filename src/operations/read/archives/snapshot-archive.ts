@@ -1,8 +1,7 @@
 import { type ByteString, mapInSlices } from "../../../base/index.ts";
 import { objectFiles } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { tarHeader } from "./tar-header.ts";
-import { type TarEntry, writeTar } from "./write-tar.ts";
+import { type TarEntry, tarHeader, writeTar } from "./write-tar.ts";
 
 /**
  * A tar archive of a repository that git can clone from once it is unpacked: refs and objects, but no configuration beyond the object

@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { promisify } from "node:util";
 import { createDeflateRaw, deflateRaw } from "node:zlib";
 import { type ByteString, crc32, pipeThrough } from "../../../base/index.ts";
-import { readAll } from "../read-all.ts";
+import { readAll } from "../byte-stream.ts";
 import type { ArchivedFile } from "./archived-files.ts";
 import type { TarHeader } from "./tar-reader.ts";
 

@@ -1,8 +1,7 @@
 import { type ByteString, trimTrailing } from "../../../base/index.ts";
 import type { GitObject } from "../../../git/index.ts";
 import type { Mailmap } from "./mailmap.ts";
-import { objectHeaders } from "./object-headers.ts";
-import { type Person, parsePerson } from "./parse-person.ts";
+import { objectHeaders, type Person, parsePerson } from "./object-headers.ts";
 
 /** A commit as gRPC, the JSON API and the pages all read it. The strings hold bytes; each of them truncates and encodes in its own way. */
 export interface Commit {

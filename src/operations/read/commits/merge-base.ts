@@ -1,6 +1,5 @@
 import { runInSlices } from "../../../base/index.ts";
-import type { CommitGraph } from "../../../git/index.ts";
-import { readLines } from "../../../git/index.ts";
+import { type CommitGraph, readLines } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { bestCommonAncestors, maxNewerForWalk, reaches } from "./graph-walks.ts";
 

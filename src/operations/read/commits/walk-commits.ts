@@ -4,6 +4,11 @@ import type { RepositoryVersion } from "../../../repository/index.ts";
 import { countReachable, maxNewerForWalk } from "./graph-walks.ts";
 import { type CommitFilter, pathspecs, walkFlags } from "./walk-flags.ts";
 
+interface CommitWithParents {
+  readonly oid: string;
+  readonly parents: readonly string[];
+}
+
 /** Git peels more revisions than these faster by itself. */
 const maxPeeled = 32;
 
@@ -155,4 +160,20 @@ function parseStats(line: ByteString): ShortStats {
 
 function linesOf(revisions: ReadonlySet<ByteString>): string {
   return `${[...revisions].join("\n")}\n`;
+}
+
+/** Yields the commits in the history of `oid`, newest first, in batches. Errors: those of `RepositoryVersion.output`. */
+export async function* walkWithParents(
+  version: Pick<RepositoryVersion, "output">,
+  oid: string,
+  { skip, maxCount }: { readonly skip: number; readonly maxCount: number },
+  signal: AbortSignal,
+): AsyncGenerator<readonly CommitWithParents[]> {
+  const command = { command: "rev-list", flags: ["--parents", ...walkFlags({ skip, maxCount })], revisions: [oid] } as const;
+  for await (const lines of readLines(version.output(command, signal))) {
+    yield lines.map((line) => {
+      const [first = "", ...parents] = line.split(" ");
+      return { oid: first, parents };
+    });
+  }
 }

@@ -4,8 +4,7 @@ import { isZeroOid } from "../../../refs/index.ts";
 import type { ByteStream } from "../byte-stream.ts";
 import { type ChangedFile, splitTypeChange } from "./changed-file.ts";
 import { type ComparableVersion, type DiffOptions, patchFlags, readDiffTree } from "./diff-tree.ts";
-import { patchHeader } from "./patch-header.ts";
-import { emptyPatch, type Patch, PatchReader } from "./patch-reader.ts";
+import { emptyPatch, type Patch, PatchReader, patchHeader } from "./patch-reader.ts";
 
 /** A tree of so many entries takes about a millisecond to make. */
 const maxRunLength = 1000;

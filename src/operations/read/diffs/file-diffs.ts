@@ -4,8 +4,7 @@ import { type ChangedFile, readChangedFile, splitTypeChange } from "./changed-fi
 import { type CountedFile, countedFiles } from "./counted-files.ts";
 import { DiffBudget, type DiffLimits, type LimitStatus } from "./diff-limits.ts";
 import { type ComparableVersion, type DiffOptions, patchFlags, readDiffTree, type TreePair } from "./diff-tree.ts";
-import { patchHeader } from "./patch-header.ts";
-import { emptyPatch, type Patch, PatchReader } from "./patch-reader.ts";
+import { emptyPatch, type Patch, PatchReader, patchHeader } from "./patch-reader.ts";
 
 /** The diff of one file. */
 export interface FileDiff extends LimitStatus {

@@ -4,8 +4,8 @@ import { typeOfMode } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { Attributes } from "../attributes/attributes.ts";
 import { changedFiles } from "../diffs/changed-files.ts";
+import { walkTree } from "../trees/list-tree.ts";
 import type { PathEntry } from "../trees/path-entry.ts";
-import { walkTree } from "../trees/walk-tree.ts";
 import { countLanguages } from "./count-languages.ts";
 import type { Language } from "./language-table.ts";
 

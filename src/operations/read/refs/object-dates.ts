@@ -1,8 +1,7 @@
 import { LRUCache } from "lru-cache";
 import { CodedError, forEachInSlices } from "../../../base/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { objectHeaders } from "../commits/object-headers.ts";
-import { parsePerson } from "../commits/parse-person.ts";
+import { objectHeaders, parsePerson } from "../commits/object-headers.ts";
 import { readObjects } from "../read-objects.ts";
 
 /** An object in the output of `git cat-file --batch`. */

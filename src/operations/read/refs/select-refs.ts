@@ -1,6 +1,6 @@
 import { type ByteString, foldCase, nextSlice, runInSlices, Slices, sortSteps } from "../../../base/index.ts";
 import type { RefEntry, RefView } from "../../../refs/index.ts";
-import type { RefPattern } from "./ref-pattern.ts";
+import type { RefPattern } from "./glob.ts";
 
 interface Selection {
   readonly patterns: readonly RefPattern[];

@@ -1,8 +1,16 @@
 import { type ByteString, CodedError, nextSlice, runInSlices, sortSteps } from "../../../base/index.ts";
-import { parseTree, typeOfMode } from "../../../git/index.ts";
+import { parseTree, readLines, typeOfMode } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import type { PathEntry } from "./path-entry.ts";
-import { walkTree } from "./walk-tree.ts";
+
+const maxDepth = 9;
+
+interface WalkOptions {
+  /** Whether to yield directories too, each before its entries. Default: only files and submodules. */
+  readonly withTrees?: boolean;
+  /** Only these files, and what is below these directories. Default: everything. */
+  readonly paths?: readonly ByteString[];
+}
 
 /** `trees first` leaves entries of one type in git's order; `by path` compares whole paths. */
 export type TreeOrder = "git" | "trees first" | "by path" | "trees first, by path";
@@ -79,4 +87,40 @@ function byType(a: PathEntry, b: PathEntry): number {
 
 function byPath(a: { readonly path: ByteString }, b: { readonly path: ByteString }): number {
   return a.path < b.path ? -1 : a.path > b.path ? 1 : 0;
+}
+
+/** The path of the first directory at or below `entry` that contains anything but a single directory. */
+export async function flatPath(
+  version: Pick<RepositoryVersion, "readObject">,
+  { path, oid }: PathEntry,
+  signal: AbortSignal,
+): Promise<ByteString> {
+  let flat = path;
+  let next: string | undefined = oid;
+  for (let step = 0; step < maxDepth && next !== undefined; step++) {
+    const tree = await version.readObject(next, {}, signal);
+    const [first, second] = tree ? parseTree(tree.content, tree.oid.length) : [];
+    next = first && !second && typeOfMode(first.mode) === "tree" ? first.oid : undefined;
+    if (first && next) flat += `/${first.name}`;
+  }
+  return flat;
+}
+
+/** Yields all entries below the tree `treeOid`, in git's order, in batches. Errors: those of `RepositoryVersion.output`. */
+export async function* walkTree(
+  version: Pick<RepositoryVersion, "output">,
+  treeOid: string,
+  { withTrees = false, paths }: WalkOptions,
+  signal: AbortSignal,
+): AsyncGenerator<readonly PathEntry[]> {
+  const flags = ["-r", "-z", "--full-tree", ...(withTrees ? ["-t"] : [])];
+  const output = version.output({ command: "ls-tree", flags, revisions: [treeOid], ...(paths && { paths }) }, signal);
+  for await (const lines of readLines(output, "\0")) yield lines.map(parseLine);
+}
+
+/** For example `100644 blob OID\tPATH`. */
+function parseLine(line: ByteString): PathEntry {
+  const tab = line.indexOf("\t");
+  const [mode = "", type, oid = ""] = line.slice(0, tab).split(" ");
+  return { mode: Number.parseInt(mode, 8), type: type as PathEntry["type"], oid, path: line.slice(tab + 1) };
 }

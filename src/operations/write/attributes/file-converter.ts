@@ -17,10 +17,9 @@ import type { FileChange } from "../files/file-change.ts";
 import { isRegularFile } from "../files/file-mode.ts";
 import type { NewContent, NewContents } from "../files/new-contents.ts";
 import { TreeDraft } from "../files/tree-draft.ts";
-import type { LfsWriter } from "../lfs/lfs-writer.ts";
-import { isEncodable } from "./encodable.ts";
+import type { LfsWriter } from "../lfs/new-pointers.ts";
 import { type Blob, contentOf, PendingBlobs } from "./pending-blobs.ts";
-import { convertText, textStats } from "./text-content.ts";
+import { convertText, isEncodable, textStats } from "./text-content.ts";
 import { treeAttributes } from "./tree-attributes.ts";
 
 const messages = {

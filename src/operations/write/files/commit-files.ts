@@ -2,10 +2,9 @@ import { type ByteString, CodedError, type MemoryReservation, nextSlice, Slices 
 import { type LargeObject, type NewObject, objectIdOf } from "../../../git/index.ts";
 import { type PushRefOptions, pushRef, type RepositoryVersion, type RepositoryWrite } from "../../../repository/index.ts";
 import { type ConversionOutput, FileConverter } from "../attributes/file-converter.ts";
-import { type SignableParts, signedCommit } from "../commit-object.ts";
+import { checkSignature, type SignableParts, type Signature, signedCommit } from "../commit-object.ts";
 import type { Draft } from "../draft.ts";
 import { missingHistory } from "../missing-history.ts";
-import { checkSignature, type Signature } from "../signature.ts";
 import { applyChange, cleanChange, emptyBlob, type FileChange } from "./file-change.ts";
 import { TreeDraft } from "./tree-draft.ts";
 

@@ -1,8 +1,7 @@
 import { CodedError } from "../../../base/index.ts";
 import { type SignableParts, signedCommit } from "../commit-object.ts";
 import type { Draft, DraftedCommit } from "../draft.ts";
-import { cleanTree } from "./merge-conflict.ts";
-import { mergeTrees } from "./merge-trees.ts";
+import { cleanTree, mergeTrees } from "./merge-trees.ts";
 
 /** A commit to cherry-pick or revert. */
 export interface CommitToPick extends Omit<SignableParts, "tree" | "parents"> {

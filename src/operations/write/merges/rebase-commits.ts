@@ -1,10 +1,9 @@
 import { CodedError } from "../../../base/index.ts";
 import { readLines } from "../../../git/index.ts";
 import { mergeBase, parsePerson } from "../../read/index.ts";
-import { commitObject } from "../commit-object.ts";
+import { commitObject, type Signature } from "../commit-object.ts";
 import type { Draft, DraftedCommit } from "../draft.ts";
-import type { Signature } from "../signature.ts";
-import { MergeConflict } from "./merge-conflict.ts";
+import { MergeConflict } from "./merge-trees.ts";
 import { applyChange } from "./pick-commit.ts";
 
 export interface CommitsToRebase {

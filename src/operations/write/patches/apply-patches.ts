@@ -2,10 +2,9 @@ import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { CodedError } from "../../../base/index.ts";
-import { commitObject } from "../commit-object.ts";
+import { checkSignature, commitObject, type Signature } from "../commit-object.ts";
 import type { Draft } from "../draft.ts";
 import { mergeTrees } from "../merges/merge-trees.ts";
-import { checkSignature, type Signature } from "../signature.ts";
 import { type MailedPatch, readPatches } from "./read-patches.ts";
 
 /** A patch of a series does not apply. */

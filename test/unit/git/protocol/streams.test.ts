@@ -1,8 +1,7 @@
 import { PassThrough } from "node:stream";
 import { expect, test } from "vitest";
 import { feed } from "../../../../src/git/processes/feed.ts";
-import { abortOnReturn } from "../../../../src/git/protocol/abort-on-return.ts";
-import { untilAborted } from "../../../../src/git/protocol/until-aborted.ts";
+import { abortOnReturn, untilAborted } from "../../../../src/git/protocol/until-aborted.ts";
 import { MessageQueue, progressFilter, pumpProgress } from "../../../../src/git/push/push-progress.ts";
 import { SimClock } from "../../../support/base/sim-clock.ts";
 

@@ -1,6 +1,6 @@
 import { deflateSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { decompress } from "../../../../src/grpc/server/wire/decompress.ts";
+import { decompress } from "../../../../src/grpc/server/wire/decode-request.ts";
 
 const message = Buffer.alloc(10_000, "a");
 

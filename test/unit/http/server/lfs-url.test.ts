@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseLfsUrl } from "../../../../src/http/server/lfs-url.ts";
+import { parseLfsUrl } from "../../../../src/http/server/repository-url.ts";
 
 test.each([
   ["/a/b.git/info/lfs/objects/batch", { path: "a/b.git", root: "/a/b.git/info/lfs", resource: "objects/batch" }],

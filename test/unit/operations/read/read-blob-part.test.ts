@@ -1,8 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
-import { maxBufferedBlobBytes } from "../../../../src/operations/read/blobs/read-blob.ts";
-import { readBlobRange } from "../../../../src/operations/read/blobs/read-blob-range.ts";
+import { maxBufferedBlobBytes, readBlobRange } from "../../../../src/operations/read/blobs/read-blob.ts";
 import { readAll } from "../../../support/base/read-all.ts";
 
 const chunkBytes = 65_536;

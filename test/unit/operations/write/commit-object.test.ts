@@ -2,8 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { objectIdOf } from "../../../../src/git/index.ts";
-import { commitObject } from "../../../../src/operations/write/commit-object.ts";
-import { checkSignature } from "../../../../src/operations/write/signature.ts";
+import { checkSignature, commitObject } from "../../../../src/operations/write/commit-object.ts";
 import { runGit } from "../../../support/git/stock-git.ts";
 import { TempRepo } from "../../../support/git/temp-repo.ts";
 

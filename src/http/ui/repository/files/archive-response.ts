@@ -5,7 +5,7 @@ import { responseFrom, type WebRequest, type WebResponse } from "../../../site/i
 import type { PagesDeps } from "../../page.ts";
 import { projectName } from "../project-name.ts";
 import { openView } from "../repository-view.ts";
-import { shortRevision } from "../short-revision.ts";
+import { shortRevision } from "../revision-names.ts";
 import { openLfsObject } from "./lfs-object.ts";
 
 const types: Readonly<Record<string, string>> = {

@@ -6,7 +6,7 @@ import { pageUrl } from "../../layout/page-url.ts";
 import { MissingHead } from "../missing-head.tsx";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import type { PageLocation } from "../repository-view.ts";
-import { shortRevision } from "../short-revision.ts";
+import { shortRevision } from "../revision-names.ts";
 
 interface CloneProps {
   readonly view: PageLocation;

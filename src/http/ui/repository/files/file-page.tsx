@@ -11,7 +11,7 @@ import { entryAt } from "./entry-at.ts";
 import { FileBar } from "./file-bar.tsx";
 import { LineLinks, lineStart } from "./line-links.tsx";
 import { openFile, type TextFile, withEncoding } from "./open-file.ts";
-import { imageType } from "./raw-type.ts";
+import { imageType } from "./raw-page.ts";
 import { isMarkdown, renderedMarkdown } from "./rendered-markdown.tsx";
 import { SourceLines } from "./source-lines.tsx";
 import { type TextWindow, textWindow } from "./text-window.ts";

@@ -3,7 +3,18 @@ import type { PagesDeps } from "../../page.ts";
 import { openView, type PageLocation } from "../repository-view.ts";
 import { entryAt } from "./entry-at.ts";
 import { type OpenFile, openFile, withEncoding } from "./open-file.ts";
-import { imageType } from "./raw-type.ts";
+
+const images: Readonly<Record<string, string>> = {
+  avif: "image/avif",
+  bmp: "image/bmp",
+  gif: "image/gif",
+  ico: "image/x-icon",
+  jpeg: "image/jpeg",
+  jpg: "image/jpeg",
+  png: "image/png",
+  svg: "image/svg+xml",
+  webp: "image/webp",
+};
 
 /** Sandboxes the file in an opaque origin: no scripts run, and only inline styles and data images load. */
 const contentSecurityPolicy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; sandbox; frame-ancestors 'none'";
@@ -29,4 +40,11 @@ export async function rawPage(request: WebRequest, rest: string, deps: PagesDeps
 async function safeContentType(view: PageLocation, file: OpenFile): Promise<string> {
   const { encoding } = await withEncoding(view, file);
   return encoding === undefined ? "application/octet-stream" : `text/plain; charset=${encoding}`;
+}
+
+/** The media type of an image, by its file name. Undefined for other files, symbolic links and LFS pointers. */
+export function imageType({ path, isLink, lfs }: OpenFile): string | undefined {
+  if (isLink || lfs === "missing") return undefined;
+  const extension = /\.([a-z]+)$/i.exec(path)?.[1]?.toLowerCase() ?? "";
+  return Object.hasOwn(images, extension) ? images[extension] : undefined;
 }

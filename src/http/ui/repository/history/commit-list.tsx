@@ -5,10 +5,10 @@ import type { RepositoryVersion } from "../../../../repository/index.ts";
 import { type LinkedRepository, pageUrl } from "../../layout/page-url.ts";
 import { RelativeTime } from "../../layout/relative-time.tsx";
 import type { GraphRow } from "./commit-graph.ts";
+import { refsAt } from "./find-refs.ts";
 import { type FormattedCommit, formatCommit } from "./formatted-commit.ts";
 import { GraphCell, lanesOf } from "./graph-cell.tsx";
 import { RefLabels } from "./ref-label.tsx";
-import { refsAt } from "./refs-at.ts";
 
 const maxLabels = 3;
 

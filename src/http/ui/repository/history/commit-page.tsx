@@ -13,9 +13,9 @@ import { plainDiffResponse, plainTextResponse } from "../diffs/plain-diff.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { openView, type PageLocation } from "../repository-view.ts";
 import { CommitDetails } from "./commit-details.tsx";
+import { eachRef } from "./find-refs.ts";
 import { type FormattedCommit, formatCommit } from "./formatted-commit.ts";
 import { RefLabels } from "./ref-label.tsx";
-import { eachRef } from "./refs-at.ts";
 
 /** With more branches and tags than this, finding those that contain a commit is too slow for a page. */
 const maxRefsSearched = 1000;

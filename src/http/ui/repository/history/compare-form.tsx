@@ -3,7 +3,7 @@ import type { ByteString } from "../../../../base/index.ts";
 import { decodeText, unambiguousName } from "../../../../operations/read/index.ts";
 import type { RepositoryVersion } from "../../../../repository/index.ts";
 import { type LinkedRepository, pageUrl } from "../../layout/page-url.ts";
-import { firstRefs } from "../first-refs.ts";
+import { firstRefs } from "../revision-names.ts";
 
 /** The maximum number of suggested branches. Users may type the others. */
 const maxSuggestions = 200;

@@ -2,7 +2,7 @@ import type { ByteString } from "../../../../base/index.ts";
 import { mapAhead, readMailmap, toCommit, unambiguousName } from "../../../../operations/read/index.ts";
 import type { RefEntry } from "../../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../../repository/index.ts";
-import { namesCommit } from "../names-commit.ts";
+import { namesCommit } from "../revision-names.ts";
 import { type FormattedCommit, formatCommit } from "./formatted-commit.ts";
 
 /** A branch or tag, with the commit or the annotated tag that it names. */

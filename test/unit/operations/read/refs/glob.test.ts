@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { compileRefPattern } from "../../../../../src/operations/read/refs/ref-pattern.ts";
+import { compileRefPattern } from "../../../../../src/operations/read/refs/glob.ts";
 
 test.each([
   ["refs/heads", "refs/heads/a", true],
