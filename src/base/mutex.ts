@@ -1,3 +1,4 @@
+import { deferred } from "./deferred.ts";
 import { abortable } from "./signals.ts";
 
 /** An exclusive lock. Waiters acquire it in FIFO order. */
@@ -9,10 +10,7 @@ export class Mutex {
    */
   async run<T>(fn: () => Promise<T>, signal: AbortSignal): Promise<T> {
     const before = this.#tail;
-    let release = () => {};
-    const held = new Promise<void>((resolve) => {
-      release = resolve;
-    });
+    const { promise: held, resolve: release } = deferred();
     this.#tail = before.then(() => held);
     try {
       await abortable(before, signal);

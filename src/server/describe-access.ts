@@ -27,7 +27,7 @@ export function describeAccess(config: Config): readonly Access[] {
 }
 
 /** Formats the address and who may use it. `condition` is the credential that they also need. */
-export function describePrincipals({ host, port }: ListenAddress, condition: string | undefined): string {
+function describePrincipals({ host, port }: ListenAddress, condition: string | undefined): string {
   const [principals, link] = isLoopback(host) ? ["every user of this machine", "who"] : ["anyone who reaches the port", "and"];
   return `${hostPort(host, port)}: ${principals}${condition === undefined ? "" : ` ${link} ${condition}`}`;
 }

@@ -1,8 +1,7 @@
-import { type Clock, type Code, CodedError } from "../../base/index.ts";
+import { type Clock, type Code, CodedError, linkSignals, sharedAbortController } from "../../base/index.ts";
 import type { LoadBalancer } from "../../db/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { CatalogChange } from "../statements.ts";
-import { eachOf } from "./each-of.ts";
 import { goesBack, planRepair, type Repair, type RepairKind } from "./plan.ts";
 import type { RepositorySource, StoredName } from "./repository-source.ts";
 import { rowsAfter, rowsOf, writeRepairs } from "./rows.ts";
@@ -265,4 +264,33 @@ class Reconciliation {
 /** Other programs may have written any value into the table. */
 function mayBeGeneration(n: number): boolean {
   return n >= 0 && Number.isSafeInteger(n + 1);
+}
+
+/**
+ * Calls `work` for every item, at most `limit` at a time, and returns the results in the items' order. The first
+ * failure aborts the running calls and starts no new ones. It is thrown after all calls have ended.
+ */
+export async function eachOf<T, R>(
+  items: readonly T[],
+  limit: number,
+  signal: AbortSignal,
+  work: (item: T, signal: AbortSignal) => Promise<R>,
+): Promise<R[]> {
+  const failed = sharedAbortController();
+  using linked = linkSignals(signal, failed.signal);
+  const answers: R[] = new Array(items.length);
+  let next = 0;
+  const worker = async () => {
+    while (next < items.length && !linked.signal.aborted) {
+      const at = next++;
+      try {
+        answers[at] = await work(items[at] as T, linked.signal);
+      } catch (error) {
+        failed.abort(error);
+      }
+    }
+  };
+  await Promise.all(Array.from({ length: Math.min(limit, items.length) }, worker));
+  linked.signal.throwIfAborted();
+  return answers;
 }

@@ -53,7 +53,7 @@ export class IndexIds implements AsyncDisposable {
 }
 
 /** Whether the sorted ids of `bucket` contain the one at `from` of `other`. */
-export function hasId(bucket: Buffer, other: Buffer, from: number, width: number): boolean {
+function hasId(bucket: Buffer, other: Buffer, from: number, width: number): boolean {
   let low = 0;
   let high = bucket.length / width;
   while (low < high) {

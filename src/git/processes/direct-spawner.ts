@@ -1,24 +1,17 @@
 import type { Readable, Writable } from "node:stream";
+import { deferred } from "../../base/index.ts";
 import { ChildRun } from "./child-run.ts";
 import type { ChildExit, SpawnedChild, Spawner, SpawnRequest } from "./spawner.ts";
 
 /** Starts children from this process. Each fork blocks the event loop, longer the more memory this process has. */
 export class DirectSpawner implements Spawner {
-  readonly #running = new Set<ChildRun>();
-  readonly #ends = new Set<Promise<ChildExit>>();
+  readonly #running = new Map<ChildRun, Promise<ChildExit>>();
 
   async spawn(request: SpawnRequest, onStderr: (chunk: Uint8Array) => void = () => {}): Promise<SpawnedChild> {
-    let report: (exit: ChildExit) => void = () => {};
-    const exited = new Promise<ChildExit>((resolve) => {
-      report = resolve;
-    });
-    const run = new ChildRun(request, ["pipe", "pipe", "pipe"], { onStderr, onExit: (exit) => report(exit) });
-    this.#running.add(run);
-    this.#ends.add(exited);
-    void exited.then(() => {
-      this.#running.delete(run);
-      this.#ends.delete(exited);
-    });
+    const { promise: exited, resolve: report } = deferred<ChildExit>();
+    const run = new ChildRun(request, ["pipe", "pipe", "pipe"], { onStderr, onExit: report });
+    this.#running.set(run, exited);
+    void exited.then(() => this.#running.delete(run));
     const stdin = run.process.stdin as Writable;
     // A child may end before it has read everything. Its exit shows that.
     stdin.on("error", () => {});
@@ -26,11 +19,11 @@ export class DirectSpawner implements Spawner {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    for (const run of this.#running) {
+    for (const run of this.#running.keys()) {
       run.end("kill");
       run.process.stdin?.destroy();
       run.process.stdout?.destroy();
     }
-    await Promise.all(this.#ends);
+    await Promise.all(this.#running.values());
   }
 }

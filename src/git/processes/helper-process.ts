@@ -3,7 +3,7 @@ import { rm } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { CodedError, Mutex, neverAborted } from "../../base/index.ts";
+import { CodedError, deferred, Mutex, neverAborted } from "../../base/index.ts";
 import { searchPath } from "./git-program.ts";
 import { privateSubdirectory } from "./private-subdirectory.ts";
 import type { ChildExit, SpawnedChild, SpawnRequest } from "./spawner.ts";
@@ -91,10 +91,7 @@ export class HelperProcess {
     const script = spareShellScript(request);
     const spare = script === undefined ? undefined : this.#takeSpare();
     const id = spare?.id ?? this.#nextId++;
-    let onExit: (exit: ChildExit) => void = () => {};
-    const exited = new Promise<ChildExit>((resolve) => {
-      onExit = resolve;
-    });
+    const { promise: exited, resolve: onExit } = deferred<ChildExit>();
     const wantsStderr = onStderr !== undefined;
     const begin = () => {
       this.#jobs.set(id, { onStderr: onStderr ?? (() => {}), onExit, pid: spare?.pid });

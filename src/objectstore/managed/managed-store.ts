@@ -1,21 +1,24 @@
 import { abortable, type Clock, CodedError, linkSignals, type Random, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { Metrics, Tracer } from "../../observability/index.ts";
 import type { MonitorDeps } from "../../tasks/index.ts";
-import type {
-  ByteRange,
-  CreateResult,
-  DirectAccess,
-  ListPage,
-  ListRequest,
-  ObjectStore,
-  ObjectStream,
-  PutBody,
+import {
+  type ByteRange,
+  type CreateResult,
+  clusterIdKey,
+  type DirectAccess,
+  type ListedObject,
+  type ListPage,
+  type ListRequest,
+  type ObjectStore,
+  type ObjectStream,
+  type PutBody,
 } from "../common/object-store.ts";
-import { clusterIdKey } from "../common/object-store.ts";
 import type { MultipartUpload, MultipartUploads, StoreDriver } from "../common/store-driver.ts";
-import { fillPage } from "./fill-page.ts";
 import { putMultipart, singlePutBytes } from "./put-multipart.ts";
 import { type RequestKind, type RequestOptions, Requests } from "./requests.ts";
+
+/** Bounds a store that returns tokens without end. A versioned bucket needs one empty page per 1,000 delete markers or more. */
+const maxRequests = 10_000;
 
 /** Timeouts, retries and concurrency of requests to the object store. */
 export interface ManagedStoreOptions extends RequestOptions {
@@ -278,4 +281,21 @@ export class ManagedStore implements ObjectStore {
       yield next.value;
     }
   }
+}
+
+/** Follows continuation tokens through short and empty pages, until the page has `maxKeys` entries or the list ends. */
+export async function fillPage(request: ListRequest, list: (request: ListRequest) => Promise<ListPage>): Promise<ListPage> {
+  const { maxKeys = 1000 } = request;
+  const objects: ListedObject[] = [];
+  const prefixes: string[] = [];
+  let { continuation } = request;
+  for (let sent = 0; sent < maxRequests; sent++) {
+    const page = await list({ ...request, continuation, maxKeys: maxKeys - objects.length - prefixes.length });
+    objects.push(...page.objects);
+    prefixes.push(...page.prefixes);
+    if (page.next !== undefined && page.next === continuation) break;
+    if (page.next === undefined || objects.length + prefixes.length >= maxKeys) return { objects, prefixes, next: page.next };
+    continuation = page.next;
+  }
+  throw new CodedError("store_unavailable", "the object store's list does not advance", { op: "list", key: request.prefix });
 }

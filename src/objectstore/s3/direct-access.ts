@@ -1,10 +1,17 @@
+import { createHash } from "node:crypto";
 import type { PutObjectCommandInput, S3Client } from "@aws-sdk/client-s3";
 import { type Clock, type Random, randomHex } from "../../base/index.ts";
 import type { DirectAccess, SignedRequest, UploadContent } from "../common/object-store.ts";
 import type { S3Clock } from "./clock.ts";
-import { verifiesChecksums } from "./content-check.ts";
 import { encryptionHeaders, type S3Encryption } from "./encryption.ts";
-import { isNoSuchKey, isRefusal, translateS3Error } from "./errors.ts";
+import { isBadDigest, isNoSuchKey, isRefusal, translateS3Error } from "./errors.ts";
+
+interface ContentCheckDeps {
+  readonly sdk: typeof import("@aws-sdk/client-s3");
+  readonly client: S3Client;
+  readonly encryption: S3Encryption;
+  readonly at: (key: string) => { readonly Bucket: string; readonly Key: string };
+}
 
 const digestHeader = "x-amz-checksum-sha256";
 /** Temporary credentials with less time left are renewed, at most once a minute. The SDK would wait until five minutes are left. */
@@ -105,5 +112,30 @@ export class S3DirectAccess implements DirectAccess {
     if (clock.monotonic() - this.#renewedMs < renewIntervalMs) return;
     this.#renewedMs = clock.monotonic();
     client.config.credentials({ forceRefresh: true }).catch(() => {});
+  }
+}
+
+/**
+ * Tests whether the store refuses an upload whose content does not match the SHA-256 in its header. Many stores ignore the header. Writes
+ * two keys below `prefix`, since some stores throttle a second write of one key, and deletes them. Errors: `store_unavailable`.
+ */
+async function verifiesChecksums(prefix: string, deps: ContentCheckDeps, signal: AbortSignal): Promise<boolean> {
+  const { sdk, client, encryption, at } = deps;
+  const ChecksumSHA256 = createHash("sha256").update("right").digest("base64");
+  // A store that refuses every checksum does not verify any.
+  const contents = ["right", "wrong"];
+  try {
+    for (const Body of contents) {
+      const input = { ...at(prefix + Body), ...encryption, Body, ContentLength: Body.length, ChecksumSHA256 };
+      await client.send(new sdk.PutObjectCommand(input), { abortSignal: signal });
+    }
+    return false;
+  } catch (error) {
+    signal.throwIfAborted();
+    if (isBadDigest(error)) return true;
+    if (isRefusal(error)) return false;
+    throw translateS3Error(error, "put", prefix);
+  } finally {
+    await Promise.allSettled(contents.map((name) => client.send(new sdk.DeleteObjectCommand(at(prefix + name)), { abortSignal: signal })));
   }
 }

@@ -15,12 +15,12 @@ import { ScratchDirs } from "./scratch-dirs.ts";
 const maxAttempts = 4;
 
 /** The refs of a fork. */
-export interface ForkedHistory extends Pick<RefSnapshot, "refs" | "head"> {
+interface ForkedHistory extends Pick<RefSnapshot, "refs" | "head"> {
   readonly tips: ReadonlySet<string>;
 }
 
 /** The objects of a fork. */
-export interface ForkObjects {
+interface ForkObjects {
   /** The source, with only those packs and that commit-graph which the fork shares. */
   readonly source: Generation;
   /** What the fork uploads. */
@@ -44,12 +44,7 @@ interface ForkPacks {
  * Shares each pack of the source that holds only objects of the fork's history, and packs the rest. A fork must lack no object, and git
  * serves any object that it finds to whoever knows the id. Errors: `git_failed`, `limit_exceeded`.
  */
-export async function forkObjects(
-  pin: VersionPin,
-  forked: ForkedHistory,
-  deps: ForkObjectsDeps,
-  signal: AbortSignal,
-): Promise<ForkObjects> {
+async function forkObjects(pin: VersionPin, forked: ForkedHistory, deps: ForkObjectsDeps, signal: AbortSignal): Promise<ForkObjects> {
   const { generation } = pin;
   const candidates = packsOfBranches(generation);
   const holdsHistory = await canShare(candidates, pin, forked.tips, deps, signal);

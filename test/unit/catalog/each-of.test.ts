@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
-import { eachOf } from "../../../src/catalog/reconcile/each-of.ts";
+import { eachOf } from "../../../src/catalog/reconcile/reconcile.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 
 test("results are in the order of the items, and no more calls run at a time than allowed", async () => {

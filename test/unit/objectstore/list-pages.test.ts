@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { findObject, type ListRequest } from "../../../src/objectstore/index.ts";
-import { fillPage } from "../../../src/objectstore/managed/fill-page.ts";
+import { fillPage } from "../../../src/objectstore/managed/managed-store.ts";
 import { QuirkyOrderStore } from "../../support/storage/s3-front-quirks.ts";
 
 test("a page is filled from short and empty ones, and never asks for more than it has room for", async () => {

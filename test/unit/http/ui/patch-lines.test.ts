@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
-import { changedSpan } from "../../../../src/http/ui/repository/diffs/changed-span.ts";
-import { linePairs } from "../../../../src/http/ui/repository/diffs/line-pairs.ts";
 import { patchLines } from "../../../../src/http/ui/repository/diffs/patch-lines.ts";
+import { changedSpan, linePairs } from "../../../../src/http/ui/repository/diffs/patch-table.tsx";
 
 const patch = `@@ -8,4 +8,5 @@ function f() {
  same

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ownerShares, Ring, type Site } from "../../../../src/ring/index.ts";
-import { RingShares } from "../../../../src/server/overview/ring-shares.ts";
+import { RingShares } from "../../../../src/server/overview/cluster-overview.ts";
 
 const sites: readonly Site[] = [
   { name: "a", weight: 1, zone: "x" },

@@ -1,9 +1,12 @@
 import type { Child } from "hono/jsx";
-import { decodeText } from "../../../../operations/read/index.ts";
+import type { ByteString } from "../../../../base/index.ts";
+import { typeOfMode } from "../../../../git/index.ts";
+import { decodeText, followLinks } from "../../../../operations/read/index.ts";
 import { responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
 import { streamedResponse } from "../../layout/document.tsx";
 import { PageLinks, pageStart } from "../../layout/page-links.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
+import { plainText } from "../../layout/plain-text.ts";
 import type { PagesDeps } from "../../page.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { openView, type PageLocation } from "../repository-view.ts";
@@ -12,7 +15,9 @@ import { CloneMenu, EmptyRepository } from "./clone-menu.tsx";
 import { type ListedDirectory, listDirectory } from "./directory.ts";
 import { DirectoryTable } from "./directory-table.tsx";
 import { entryAt } from "./entry-at.ts";
-import { readmeOf } from "./readme.tsx";
+import { openFile, type TextFile, withEncoding } from "./open-file.ts";
+import { isMarkdown, renderedMarkdown, TruncatedNotice } from "./rendered-markdown.tsx";
+import { textWindow } from "./text-window.ts";
 
 const pageSize = 250;
 
@@ -80,4 +85,30 @@ function Submodule({ view, oid }: { readonly view: PageLocation; readonly oid: s
 
 async function* once(part: Child): AsyncGenerator<Child> {
   yield part;
+}
+
+/** Renders the README at `path`. For a symbolic link, that is its target, and relative links start in the target's directory. */
+async function readmeOf(view: PageLocation, path: ByteString, deps: PagesDeps): Promise<Child> {
+  const { version, commitOid = "", signal } = view;
+  const name = plainText(decodeText(path.slice(path.lastIndexOf("/") + 1)));
+  const entry = await followLinks(version, commitOid, path, signal);
+  if (!entry || typeOfMode(entry.mode) !== "blob") return <p class="notice">{name} is a symbolic link to no file of this repository.</p>;
+  const file = await withEncoding(view, await openFile(view, entry, deps));
+  if (file.encoding === undefined) return null;
+  const document = isMarkdown(path) || isMarkdown(file.path) ? await renderedMarkdown(view, file, deps) : undefined;
+  return (
+    <section class="readme" aria-label={name}>
+      {document ?? (await plainReadme(view, file))}
+    </section>
+  );
+}
+
+async function plainReadme({ repository, revision }: PageLocation, file: TextFile): Promise<Child> {
+  const { lines, isCut, next } = await textWindow(file, 1);
+  return (
+    <>
+      <pre class="plain">{plainText(lines.join("\n"))}</pre>
+      {(isCut || next !== undefined) && <TruncatedNotice url={pageUrl(repository, "blob", revision, file.path)} />}
+    </>
+  );
 }

@@ -1,9 +1,17 @@
 import type { Child } from "hono/jsx";
-import { type ByteString, toByteString } from "../../../../base/index.ts";
-import { decodeText, walkCommits } from "../../../../operations/read/index.ts";
+import { type ByteString, CodedError, toByteString } from "../../../../base/index.ts";
+import {
+  decodeText,
+  mergeBase,
+  qualifyRevision,
+  splitRefAndPath,
+  unambiguousName,
+  walkCommits,
+} from "../../../../operations/read/index.ts";
+import type { RepositoryVersion } from "../../../../repository/index.ts";
 import { decodeBytes, responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
 import { streamedResponse } from "../../layout/document.tsx";
-import { pageUrl } from "../../layout/page-url.ts";
+import { type LinkedRepository, pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
 import type { PagesDeps } from "../../page.ts";
@@ -11,9 +19,33 @@ import { diffParts } from "../diffs/diff-parts.tsx";
 import { plainDiffResponse } from "../diffs/plain-diff.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { openView, type PageLocation, repositoryOf } from "../repository-view.ts";
+import { firstRefs } from "../revision-names.ts";
 import { CommitList, listedCommits } from "./commit-list.tsx";
-import { CompareForm } from "./compare-form.tsx";
-import { type ComparedRange, comparedRange } from "./compared-range.ts";
+
+/** The maximum number of suggested branches. Users may type the others. */
+const maxSuggestions = 200;
+
+interface CompareFormProps {
+  readonly repository: LinkedRepository;
+  readonly version: RepositoryVersion;
+  readonly from: ByteString;
+  readonly to: ByteString;
+}
+
+/** A resolved `A...B` or `A..B`, with a path that may follow `B`. */
+interface ComparedRange {
+  /** As written in the input. */
+  readonly from: ByteString;
+  readonly dots: ByteString;
+  /** For links, in which a path may follow it. */
+  readonly to: ByteString;
+  /** "" for all files. */
+  readonly path: ByteString;
+  readonly fromCommit: string;
+  readonly toCommit: string;
+  /** The old side of the diff: `A`, or with `...` the merge base. Undefined if there is no merge base. */
+  readonly base: string | undefined;
+}
 
 const maxCommits = 50;
 const walkTimeoutMs = 2000;
@@ -99,4 +131,41 @@ async function commitsBetween(
       <CommitList {...{ repository, version, ...listed, nowMs: deps.clock.now(), graph: undefined }} />
     </>
   );
+}
+
+/** Chooses what to compare. */
+function CompareForm({ repository, version, from, to }: CompareFormProps): Child {
+  return (
+    <form class="compare" action={pageUrl(repository, "compare")}>
+      <label>
+        From <input name="from" list="branches" value={decodeText(from)} required />
+      </label>
+      <label>
+        to <input name="to" list="branches" value={decodeText(to)} required />
+      </label>
+      <button type="submit">Compare</button>
+      <datalist id="branches">
+        {firstRefs(version.refs, "refs/heads/", maxSuggestions).map(({ name }) => (
+          <option value={decodeText(unambiguousName(version, name))} />
+        ))}
+      </datalist>
+    </form>
+  );
+}
+
+/** Resolves a range. Undefined if the text is not one. Errors: `not_found` if a revision does not resolve. */
+async function comparedRange(version: RepositoryVersion, text: ByteString, signal: AbortSignal): Promise<ComparedRange | undefined> {
+  const [, from, dots = "", rest] = /^(.+?)(\.{2,3})(.+)$/s.exec(text) ?? [];
+  if (from === undefined || rest === undefined) return undefined;
+  const commitOf = async (name: ByteString) => {
+    const commit = await version.describeObject(name, { as: "commit" }, signal);
+    if (!commit) throw new CodedError("not_found", "the repository has no such branch, tag or commit");
+    return commit.oid;
+  };
+  const { fullName, path } = splitRefAndPath(version, rest);
+  const to = unambiguousName(version, fullName);
+  const fromCommit = await commitOf(qualifyRevision(version, from));
+  const toCommit = await commitOf(fullName);
+  const base = dots === ".." ? fromCommit : await mergeBase(version, [fromCommit, toCommit], signal);
+  return { from, dots, to, path, fromCommit, toCommit, base };
 }

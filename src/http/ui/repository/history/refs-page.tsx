@@ -1,6 +1,8 @@
 import type { Child } from "hono/jsx";
-import { toByteString } from "../../../../base/index.ts";
+import { type ByteString, toByteString } from "../../../../base/index.ts";
+import { unambiguousName } from "../../../../operations/read/index.ts";
 import { readPolicy } from "../../../../policy/admission/index.ts";
+import type { RepositoryVersion } from "../../../../repository/index.ts";
 import { responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
 import { streamedResponse } from "../../layout/document.tsx";
 import { PageLinks, pageStart } from "../../layout/page-links.tsx";
@@ -8,11 +10,16 @@ import { pageUrl } from "../../layout/page-url.ts";
 import type { Page, PagesDeps } from "../../page.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { openView, type PageLocation } from "../repository-view.ts";
-import { BranchTable } from "./branch-table.tsx";
-import { divergenceOf } from "./divergence.ts";
+import { type Divergence, divergenceOf } from "./divergence.ts";
 import { findRefs } from "./find-refs.ts";
 import { listedRefs } from "./listed-refs.ts";
 import { type ListedRefs, RefTable } from "./ref-table.tsx";
+
+interface BranchTableProps extends ListedRefs {
+  readonly version: RepositoryVersion;
+  /** By the full name of a branch. */
+  readonly divergence: ReadonlyMap<ByteString, Divergence>;
+}
 
 const pageSize = 50;
 
@@ -78,4 +85,27 @@ function TagTable(listed: ListedRefs): Child {
       }
     />
   );
+}
+
+/** Branches with their newest commits. */
+function BranchTable({ version, divergence, ...listed }: BranchTableProps): Child {
+  const base = version.refs.get(version.head) && unambiguousName(version, version.head);
+  return (
+    <RefTable
+      {...listed}
+      columns={["Branch", "Newest commit", "When", "Compared with the default branch"]}
+      last={(ref, revision) =>
+        ref.name === version.head
+          ? "default branch"
+          : base && <a href={pageUrl(listed.repository, "compare", `${base}...${revision}`)}>{divergenceText(divergence.get(ref.name))}</a>
+      }
+    />
+  );
+}
+
+function divergenceText(divergence: Divergence | undefined): string {
+  if (!divergence) return "compare";
+  const { ahead, behind, isTruncated } = divergence;
+  if (isTruncated) return "more than 1000 commits apart";
+  return [ahead > 0 && `${ahead} ahead`, behind > 0 && `${behind} behind`].filter(Boolean).join(", ") || "up to date";
 }
