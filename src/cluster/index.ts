@@ -33,7 +33,7 @@ export { meteredReads, openHeatWatch } from "./load/open-heat-watch.ts";
 export { confirmDrain } from "./membership/confirm-drain.ts";
 export { defaultRingTask } from "./membership/default-ring.ts";
 export { gossipEncryption } from "./membership/gossip-encryption.ts";
-export { liveNodes, livenessOf, nodesWithoutRelay } from "./membership/live-nodes.ts";
+export { liveNodes, livenessOf, nodesWithoutRelay, onOwnersChange } from "./membership/live-nodes.ts";
 export { MemberViews } from "./membership/member-view.ts";
 export { Membership } from "./membership/membership.ts";
 export { joinProblems, MembershipCheck } from "./membership/membership-check.ts";

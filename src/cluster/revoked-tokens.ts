@@ -3,7 +3,7 @@ import { type ListedObject, listAll, type ObjectStore } from "../objectstore/ind
 import type { TokenRevocations } from "../policy/auth/index.ts";
 import type { RepositoryCheck } from "../repository/index.ts";
 import { type MemberView, nodesWithoutProtection } from "../routing/index.ts";
-import { protectionFormat, revokedTokensPrefix } from "../storage/index.ts";
+import { formatOf, revokedTokensPrefix } from "../storage/index.ts";
 import { PeriodicTask, type TaskDeps } from "../tasks/index.ts";
 
 export interface RevokedTokensOptions {
@@ -120,11 +120,11 @@ export class RevokedTokens implements TokenRevocations {
 
   /** Why no token can be revoked now. */
   #obstacle(): string | undefined {
-    const { maxRecordFormat = protectionFormat } = this.#options;
-    if (maxRecordFormat < protectionFormat) {
+    const { maxRecordFormat = formatOf.tokenRevocations } = this.#options;
+    if (maxRecordFormat < formatOf.tokenRevocations) {
       return `storage.max_record_format is ${maxRecordFormat}, and a rollback would make the token valid again; remove that key, or replace the key in http.token_keys`;
     }
-    if (this.#deps.recordFormat() >= protectionFormat) return undefined;
+    if (this.#deps.recordFormat() >= formatOf.tokenRevocations) return undefined;
     return "a node of the cluster may run an older version that does not enforce token revocations; upgrade or start it first";
   }
 

@@ -3,7 +3,15 @@ export { GitlabLfs } from "./gitlab-lfs.ts";
 export type { ExposedObjects } from "./hooked-push.ts";
 export { Hooks, type HooksDeps, type HooksOptions } from "./hooks.ts";
 export { HooksRefused } from "./hooks-refused.ts";
-export { maxNoticeBytes, type Outbox, type OutboxEntry, parseOutboxEntry, type ReadOutboxEntry } from "./outbox.ts";
-export { type HookedRepositories, PushHooks } from "./push-hooks.ts";
+export {
+  type AppliedCommands,
+  committedCommands,
+  maxNoticeBytes,
+  type Outbox,
+  type OutboxEntry,
+  type PendingEntry,
+  parseOutboxEntry,
+} from "./outbox.ts";
+export { type HookedRepositories, PushHooks, type PushHooksDeps } from "./push-hooks.ts";
 export type { EnqueuedPush, PushTarget, PushThroughHooks } from "./push-through-hooks.ts";
 export { findMisplacedScripts } from "./script-files.ts";

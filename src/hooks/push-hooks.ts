@@ -10,10 +10,12 @@ import {
   startDeadline,
 } from "../base/index.ts";
 import type { WriteToClient } from "../git/index.ts";
+import type { Metrics } from "../observability/index.ts";
 import { PeriodicTask, type TaskDeps, TaskTracker } from "../tasks/index.ts";
 import type { ExposedObjects, HookedPush, WithDirectories } from "./hooked-push.ts";
 import type { Hooks, RepositoryHooks } from "./hooks.ts";
-import type { Outbox, OutboxEntry, ReadOutboxEntry } from "./outbox.ts";
+import type { AppliedCommands, Outbox, OutboxEntry, PendingEntry } from "./outbox.ts";
+import { OutboxBacklog } from "./outbox-backlog.ts";
 import { type PushNotifier, type PushTarget, PushThroughHooks, type RepositoryIncarnation } from "./push-through-hooks.ts";
 
 /** What hooks need of the repositories of a node. */
@@ -32,9 +34,16 @@ export interface HookedRepositories {
 export interface PushHooksDeps extends TaskDeps {
   readonly hooks: Hooks;
   readonly repositories: HookedRepositories;
+  /** Default: the backlog is not exported. */
+  readonly metrics?: Metrics | undefined;
 }
 
 const roundIntervalMs = 60_000;
+/** The commit of an interrupted push may still be on its way, so the next round follows after this time, or after the entry's age. */
+const minRecheckMs = 2000;
+/** The entry of a push that is still uploading is renewed at this age, so that no node takes it for one that will never be committed. */
+const renewAfterMs = 600_000;
+const maxConcurrentEntries = 8;
 const outboxWriteTimeoutMs = 10_000;
 /** After this many failures in one round, the listener is probably down. */
 const maxFailures = 10;
@@ -43,8 +52,8 @@ const maxDeferred = 1000;
 /** An outbox entry is dropped after this time. */
 const maxAgeMs = 7 * 24 * 3_600_000;
 
-/** The outcome for an outbox entry in one round. */
-type DeliveryOutcome = "heard" | "later" | "failed";
+/** The outcome for an outbox entry in one round. "skipped": it is another node's, or its push is not committed. */
+type DeliveryOutcome = "done" | "skipped" | "backoff" | "failed";
 
 /** The steps of one delivery. Neither rejects. */
 interface Delivery {
@@ -58,19 +67,18 @@ interface Delivery {
 export class PushHooks implements PushNotifier, AsyncDisposable {
   /** Delivers pending outbox entries. */
   readonly task: PeriodicTask;
+  readonly backlog: OutboxBacklog;
   readonly #deps: PushHooksDeps;
-  /** The ids of the outbox entries whose pushes are being committed or delivered. */
-  readonly #inFlight = new Set<string>();
+  /** The outbox entries whose pushes are being committed or delivered, by id. */
+  readonly #inFlight = new Map<string, OutboxEntry>();
   readonly #deliveries: TaskTracker;
   readonly #closing = sharedAbortController();
 
   constructor(deps: PushHooksDeps) {
     this.#deps = { ...deps, logger: deps.logger.child({ part: "hooks" }) };
     this.#deliveries = new TaskTracker("hook_delivery", deps);
-    const work = async (signal: AbortSignal) => {
-      const { failed } = await this.deliverPending(signal);
-      if (failed > 0) throw new CodedError("node_unavailable", "hooks have not accepted the notifications of earlier pushes");
-    };
+    this.backlog = new OutboxBacklog(deps.clock, deps.metrics);
+    const work = (signal: AbortSignal) => this.#deliverPending(signal);
     const failureLog = { message: "cannot notify hooks of earlier pushes now" };
     this.task = new PeriodicTask(
       { name: "hook_outbox", intervalMs: roundIntervalMs, firstDelayMs: 0, jitter: 0.5, work, failureLog },
@@ -89,7 +97,7 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     const { clock, random, repositories } = this.#deps;
     const id = randomHex(random, 16);
     const entry = { ...push, id, node: repositories.node, base, writtenAtMs: clock.now(), listeners: hooks.listeners, moved: false };
-    this.#inFlight.add(id);
+    this.#inFlight.set(id, entry);
     try {
       await repositories.outbox.put(entry, signal);
     } catch (error) {
@@ -101,25 +109,12 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
 
   defer({ id }: OutboxEntry): void {
     this.#inFlight.delete(id);
+    this.task.wake(minRecheckMs);
   }
 
   async notify(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Promise<void> {
-    await this.#deliver(entry, hooks, writeToClient).notified;
-  }
-
-  /** Delivers the pushes that hooks have missed, because a process died or because they did not respond. */
-  async deliverPending(signal: AbortSignal): Promise<Record<DeliveryOutcome, number>> {
-    const { repositories, random } = this.#deps;
-    const pending: ReadOutboxEntry[] = [];
-    for await (const read of repositories.outbox.pending((id) => this.#inFlight.has(id), signal)) pending.push(read);
-    const counts: Record<DeliveryOutcome, number> = { heard: 0, later: 0, failed: 0 };
-    // In random order, so that entries which always fail do not starve the others.
-    for (const read of shuffle(random, pending)) {
-      signal.throwIfAborted();
-      counts[await this.#tryRedeliver(read, signal)]++;
-      if (counts.failed === maxFailures || counts.later === maxDeferred) break;
-    }
-    return counts;
+    const noted = entry.commands.length > 0 ? this.#deps.repositories.outbox.noteApplied?.(entry) : undefined;
+    await this.#deliver(entry, entry, hooks, writeToClient, noted).notified;
   }
 
   /** Aborts running deliveries, which the next process that scans the outbox retries. Waits for the removal of delivered entries. */
@@ -132,17 +127,48 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     return await this.#deps.hooks.of(await this.#deps.repositories.hooksDirs(repository, incarnation));
   }
 
+  /** Delivers the pushes that hooks have missed, because a process died or because they did not respond. */
+  async #deliverPending(signal: AbortSignal): Promise<void> {
+    const { repositories, clock, random } = this.#deps;
+    const backlog = this.backlog.entries;
+    for (const entry of this.#inFlight.values()) {
+      if (entry.moved || clock.now() - entry.writtenAtMs < renewAfterMs) continue;
+      await repositories.outbox.put({ ...entry, writtenAtMs: clock.now() }, signal);
+    }
+    const gone = new Set(backlog.keys());
+    const listed: PendingEntry[] = [];
+    for await (const pending of repositories.outbox.pending(signal)) {
+      gone.delete(pending.id);
+      if (!this.#inFlight.has(pending.id)) listed.push(pending);
+    }
+    for (const id of gone) backlog.delete(id);
+    // In random order, so that entries which always fail do not starve the others.
+    const left = [...shuffle(random, listed)];
+    const counts: Record<DeliveryOutcome, number> = { done: 0, skipped: 0, backoff: 0, failed: 0 };
+    const mayContinue = () => !signal.aborted && counts.failed < maxFailures && counts.skipped + counts.backoff < maxDeferred;
+    const work = async () => {
+      while (left.length > 0 && mayContinue()) counts[await this.#tryRedeliver(left.pop() as PendingEntry, signal)]++;
+    };
+    await Promise.all(Array.from({ length: maxConcurrentEntries }, work));
+    signal.throwIfAborted();
+    for (const { id } of left) if (!backlog.has(id)) backlog.set(id, clock.now());
+    if (counts.failed > 0) throw new CodedError("node_unavailable", "hooks have not accepted the notifications of earlier pushes");
+  }
+
   /** An entry that cannot be delivered, for example because its repository is damaged, must not block the others. */
-  async #tryRedeliver(read: ReadOutboxEntry, signal: AbortSignal): Promise<DeliveryOutcome> {
+  async #tryRedeliver({ id, read }: PendingEntry, signal: AbortSignal): Promise<DeliveryOutcome> {
     let entry: OutboxEntry | undefined;
+    let outcome: DeliveryOutcome = "failed";
     try {
       entry = await read(signal);
-      return entry ? await this.#redeliver(entry, signal) : "later";
+      outcome = entry ? await this.#redeliver(entry, signal) : "skipped";
     } catch (error) {
-      signal.throwIfAborted();
-      this.#deps.logger.warn("cannot notify hooks of an earlier push now", { ...entry?.repository, error });
-      return "failed";
+      if (!signal.aborted) this.#deps.logger.warn("cannot notify hooks of an earlier push now", { ...entry?.repository, error });
     }
+    const backlog = this.backlog.entries;
+    if (outcome === "done" || outcome === "skipped") backlog.delete(id);
+    else backlog.set(id, entry?.writtenAtMs ?? backlog.get(id) ?? this.#deps.clock.now());
+    return outcome;
   }
 
   async #redeliver(entry: OutboxEntry, signal: AbortSignal): Promise<DeliveryOutcome> {
@@ -152,23 +178,38 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     if (clock.now() - writtenAtMs > maxAgeMs) {
       logger.error("hooks were never notified of a push", { ...entry.repository, listeners: entry.listeners });
       await outbox.remove(entry, signal);
-      return "heard";
+      return "done";
     }
     // The backoff grows, so that the retries do not add up for hooks that are down for long.
-    if (toldAtMs !== undefined && clock.now() - toldAtMs < toldAtMs - writtenAtMs) return "later";
-    const commands = entry.moved ? entry.commands : await outbox.appliedCommands(entry, signal);
-    // The push may still be in flight.
-    if (!commands) return "later";
-    const hooks = commands.length > 0 ? await this.#hooksOf(entry.repository) : undefined;
-    if (hooks) return await this.#deliver({ ...entry, commands, moved: true }, hooks, () => {}).recorded;
+    if (toldAtMs !== undefined && clock.now() - toldAtMs < toldAtMs - writtenAtMs) return "backoff";
+    const applied: AppliedCommands = entry.moved ? entry : await outbox.appliedCommands(entry, signal);
+    if (applied.openAfter !== undefined) {
+      this.task.wake(Math.max(minRecheckMs, Math.abs(clock.now() - writtenAtMs)));
+      if (applied.commands.length === 0) return "skipped";
+    }
+    const hooks = applied.commands.length > 0 ? await this.#hooksOf(entry.repository) : undefined;
+    if (hooks) return await this.#deliver(entry, applied, hooks, () => {}).recorded;
     await outbox.remove(entry, signal);
-    return "heard";
+    return "done";
   }
 
-  #deliver(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Delivery {
-    this.#inFlight.add(entry.id);
-    const notified = this.#callListeners(entry, hooks, writeToClient);
-    const recorded = notified.then((failed) => this.#record(entry, failed)).finally(() => this.#inFlight.delete(entry.id));
+  #deliver(
+    entry: OutboxEntry,
+    applied: AppliedCommands,
+    hooks: RepositoryHooks,
+    writeToClient: WriteToClient,
+    noted?: Promise<void>,
+  ): Delivery {
+    const moved = { ...entry, commands: applied.commands, moved: true };
+    this.#inFlight.set(entry.id, moved);
+    const notified = Promise.resolve(noted).then(() => this.#callListeners(moved, hooks, writeToClient));
+    const record = (failed: readonly string[]) => {
+      const { openAfter } = applied;
+      if (openAfter === undefined) return this.#record(entry, failed, failed.length > 0 ? { ...moved, listeners: failed } : undefined);
+      // The entry stays for its other refs, because another push may have written these.
+      return this.#record(entry, failed, failed.length > 0 ? entry : { ...entry, base: openAfter });
+    };
+    const recorded = notified.then(record).finally(() => this.#inFlight.delete(entry.id));
     return { notified, recorded: this.#deliveries.track(recorded) };
   }
 
@@ -181,17 +222,19 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     return await hooks.notify(entry, listeners, this.#deps.repositories.withDirectories(repository), writeToClient, own.signal);
   }
 
-  async #record(entry: OutboxEntry, failed: readonly string[]): Promise<DeliveryOutcome> {
+  /** Replaces an entry with what is `left` to do, or removes it. */
+  async #record(entry: OutboxEntry, failed: readonly string[], left: OutboxEntry | undefined): Promise<DeliveryOutcome> {
     const { clock, logger, repositories } = this.#deps;
     const { outbox } = repositories;
-    const attempt = this.#closing.signal.aborted ? {} : { toldAtMs: clock.now() };
+    if (failed.length > 0) this.backlog.entries.set(entry.id, entry.writtenAtMs);
+    const attempt = failed.length === 0 || this.#closing.signal.aborted ? {} : { toldAtMs: clock.now() };
     using deadline = startDeadline(clock, outboxWriteTimeoutMs);
     try {
-      if (failed.length === 0) await outbox.remove(entry, deadline.signal);
-      else await outbox.put({ ...entry, listeners: failed, ...attempt }, deadline.signal);
+      if (left) await outbox.put({ ...left, ...attempt }, deadline.signal);
+      else await outbox.remove(entry, deadline.signal);
     } catch (error) {
       logger.warn("hooks may be notified of a push again", { ...entry.repository, error });
     }
-    return failed.length === 0 ? "heard" : "failed";
+    return failed.length === 0 ? "done" : "failed";
   }
 }

@@ -1,10 +1,17 @@
 import { type ByteString, type Caller, mapInSlices, type RepositoryName } from "../base/index.ts";
 import type { HookDirectories, WriteToClient } from "../git/index.ts";
-import { followSymbolicRefs, type RefResult, type RefUpdate, type Rejection, type SymbolicRefs } from "../refs/index.ts";
+import {
+  type CommittedEntry,
+  followSymbolicRefs,
+  type RefResult,
+  type RefUpdate,
+  type Rejection,
+  type SymbolicRefs,
+} from "../refs/index.ts";
 import type { ExposedObjects, HookedPush, Refusal } from "./hooked-push.ts";
 import type { RepositoryHooks } from "./hooks.ts";
 import { HooksRefused } from "./hooks-refused.ts";
-import { type OutboxEntry, splitForNotices } from "./outbox.ts";
+import { committedEntry, type OutboxEntry, splitForNotices } from "./outbox.ts";
 
 /** Where a push goes, and for whom. */
 export interface PushTarget {
@@ -27,6 +34,8 @@ export interface RepositoryIncarnation {
 export interface EnqueuedPush {
   /** The push may upload objects at once, but must not move a ref before this has resolved. */
   readonly written: Promise<unknown>;
+  /** What the record of a commit with these results must say of the entries. Call this after `written`. */
+  committedEntries(results: readonly RefResult[]): readonly CommittedEntry[];
   /** Starts to notify the listeners of the refs that have moved. `results` is empty if nothing was written, and undefined after a failure. */
   postReceive(results: readonly RefResult[] | undefined): Promise<void>;
 }
@@ -118,7 +127,7 @@ export class PushThroughHooks {
   /** Starts to write the outbox entries of a push that is about to be committed. */
   async enqueue(push: PushDetails, signal: AbortSignal): Promise<EnqueuedPush> {
     const { hooks, notifier, writeToClient } = this.#deps;
-    if (hooks.listeners.length === 0) return { written: Promise.resolve(), postReceive: async () => {} };
+    if (hooks.listeners.length === 0) return { written: Promise.resolve(), committedEntries: () => [], postReceive: async () => {} };
     const { facts, positions } = await this.#expand(push);
     const entries: OutboxEntry[] = [];
     const write = async () => {
@@ -129,17 +138,21 @@ export class PushThroughHooks {
     const written = write();
     // The commit reports a failure, if it gets that far.
     const ended = written.catch(() => {});
+    const movedBy = (results: readonly RefResult[]) =>
+      new Set(positions.flatMap((own, index) => (results[index]?.status === "ok" ? own.map((at) => facts.commands[at]) : [])));
+    const committedEntries: EnqueuedPush["committedEntries"] = (results) => {
+      const moved = movedBy(results);
+      return entries.flatMap((entry) => committedEntry(entry, moved));
+    };
     const postReceive: EnqueuedPush["postReceive"] = async (results) => {
       await ended;
       if (!results || results.some(({ status }) => status === "unknown")) return entries.forEach((entry) => void notifier.defer(entry));
-      const moved = new Set(
-        positions.flatMap((own, index) => (results[index]?.status === "ok" ? own.map((at) => facts.commands[at]) : [])),
-      );
+      const moved = movedBy(results);
       const notify = (entry: OutboxEntry) =>
         notifier.notify({ ...entry, commands: entry.commands.filter((one) => moved.has(one)), moved: true }, hooks, writeToClient);
       this.#notified = Promise.all(entries.map(notify));
     };
-    return { written, postReceive };
+    return { written, committedEntries, postReceive };
   }
 
   /** An update of a symbolic ref is shown under that name and under its target's, so that no alias gets around a rule for either. */

@@ -38,7 +38,7 @@ export {
   type RefView,
   type SymbolicRefs,
 } from "./ref-table.ts";
-export type { RefResult, RefUpdate } from "./ref-update.ts";
+export type { CommittedEntry, RefResult, RefUpdate } from "./ref-update.ts";
 export { checkRevision, resolveRevision } from "./revision.ts";
 export { mayPointAt, planSymbolicRef } from "./symbolic-ref-plan.ts";
 export { checkSameTargets, followSymbolicRefs, maxSymbolicRefs, noSymbolicRefs, resolveSymbolicRefs } from "./symbolic-refs.ts";

@@ -15,3 +15,11 @@ export type RefResult =
   | { readonly ref: ByteString; readonly status: "ok" }
   | ({ readonly ref: ByteString; readonly status: "rejected" } & Rejection)
   | { readonly ref: ByteString; readonly status: "unknown"; readonly reason: string };
+
+/** Which commands of an entry of the hooks' outbox a commit has applied. */
+export interface CommittedEntry {
+  /** 32 hex digits. */
+  readonly id: string;
+  /** One bit for each command, the lowest first. */
+  readonly moved: Uint8Array;
+}

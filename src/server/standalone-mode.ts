@@ -31,11 +31,11 @@ export class StandaloneMode implements NodeMode {
 }
 
 async function openStorages(config: Config, parts: NodeParts, signal: AbortSignal): Promise<NodePresence> {
-  const { clock, random, logger, tracer, tasks, closing, git, status, audit } = parts;
+  const { clock, random, logger, metrics, tracer, tasks, closing, git, status, audit } = parts;
   status.waitingFor = "the storages";
   const hooks = await openHooks(config, { git, clock, logger, tracer });
   const { pushRestrictions } = config.git;
-  const deps = { git, clock, random, logger, tasks, hooks, pushRestrictions };
+  const deps = { git, clock, random, logger, metrics, tasks, hooks, pushRestrictions };
   const repositories = closing.use("repositories", new StandaloneRepositories({ storages: config.storages }, deps), disposeAsync);
   await repositories.prepare(signal);
   const openLfsStore = standaloneLfsStores({ clock, random, locate: (name, toWrite) => repositories.locate(name, toWrite) });

@@ -50,8 +50,9 @@ import type { StorePurge } from "./purge/store-purge.ts";
 import { createStorePurge } from "./purge/store-purge.ts";
 import type { LostRecordsDeps } from "./records/damage-error.ts";
 import { ifDamaged } from "./records/damage-error.ts";
+import { formatOf, newestRecordFormat } from "./records/formats.ts";
 import type { Artifact, Generation } from "./records/generation.ts";
-import { checksumFormat, encodeGeneration, leaseFormat, newestRecordFormat } from "./records/generation-codec.ts";
+import { encodeGeneration } from "./records/generation-codec.ts";
 import { GenerationReader, type GenerationReaderDeps, type GenerationReaderOptions } from "./records/generation-reader.ts";
 import { poolsPrefix } from "./records/keys.ts";
 import type { RecordEncoder, SlotDeps } from "./records/slot.ts";
@@ -164,7 +165,7 @@ class StoreRepositoryStorage implements AsyncDisposable {
       if (generation.sameAs === undefined) deps.changes?.noteRepository(generation);
     };
     const encode: RecordEncoder = (draft) => {
-      const holders = this.#writableFormat() >= leaseFormat ? leases.holdersOf(draft) : [];
+      const holders = this.#writableFormat() >= formatOf.leases ? leases.holdersOf(draft) : [];
       const encoded = encodeGeneration({ ...draft, holders }, Math.min(recordFormat, shared()), options.maxRecordFormat);
       noteRecord(encoded.generation);
       return { ...encoded, baseHolders: draft.holders };
@@ -175,7 +176,7 @@ class StoreRepositoryStorage implements AsyncDisposable {
     };
     this.#refTables = new RefTables(options, deps);
     this.#deps = { ...deps, reader: this.#reader, leases, encode, onWritten, refTables: this.#refTables };
-    const mayWrite = () => this.#health.state === "proven" && this.#writableFormat() >= leaseFormat;
+    const mayWrite = () => this.#health.state === "proven" && this.#writableFormat() >= formatOf.leases;
     this.#leasedReads = new LeasedReads(options, { ...this.#deps, mayWrite, closing });
     this.repair = createStoreRepair(options, { ...this.#deps, checkWritable: () => this.#checkWritable() });
     this.#collector = new StoreCollector(options, this.#deps);
@@ -359,7 +360,7 @@ class StoreRepositoryStorage implements AsyncDisposable {
    * number. Errors: `store_refuses_writes`, `store_unavailable`, `outcome_unknown`.
    */
   async addChecksums(poolId: string, signal: AbortSignal): Promise<number> {
-    if (this.#writableFormat() < checksumFormat) return 0;
+    if (this.#writableFormat() < formatOf.checksum) return 0;
     this.#checkWritable();
     using linked = linkSignals(signal, this.#closing.signal);
     return await addChecksums(poolId, this.#options, this.#deps, linked.signal);

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { until } from "../support/base/until.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 import { TempRepo } from "../support/git/temp-repo.ts";
 import { writeHook } from "../support/hooks/hook-scenes.ts";
 import { listenHttp } from "../support/http/stub-http.ts";
@@ -65,4 +66,23 @@ test.each(Object.keys(kinds))("post-receive hears of a push whose node was kille
   expect(next.output.stdout + next.output.stderr).not.toContain("hunter2");
   expect(spawnSync("grep", ["-rl", "hunter2", root]).status).toBe(1);
   await removeDataDirs(root);
+});
+
+test("a survivor notifies post-receive when gossip declares the killed node dead", async () => {
+  await using cluster = new ScratchCluster(withoutDatabase);
+  await using work = await TempRepo.create();
+  const [hooks, pid, told] = ["hooks", "pid", "told"].map((name) => join(cluster.root, name)) as [string, string, string];
+  const killOnce = `[ ! -e ${pid} ] || { victim=$(cat ${pid}); rm ${pid}; kill -9 $victim; exit; }`;
+  await writeHook(hooks, "post-receive.d/tell", `${killOnce}; cat >${told}.new; mv ${told}.new ${told}`);
+  const first = await cluster.start("a", [], { GITALY_HOOKS_CUSTOM_HOOKS_DIR: hooks });
+  await cluster.start("b", [], { GITALY_HOOKS_CUSTOM_HOOKS_DIR: hooks });
+  await cluster.settled();
+  await cluster.json(first, "repo", "create", "app.git");
+  const owner = (await cluster.owner("app.git", first)) ?? expect.unreachable();
+  writeFileSync(pid, String(owner.facts.pid));
+  await work.commit("a.txt", "one\n");
+  await work.tryGit("push", "-q", cluster.url(owner, "app.git"), "main");
+  expect(await owner.stop()).toBe("SIGKILL");
+  await until("the hook was notified", () => readFile(told).then(Boolean, () => false), 60_000);
+  expect(await readFile(told, "utf8")).toBe(`${"0".repeat(40)} ${await work.git("rev-parse", "main")} refs/heads/main\n`);
 });

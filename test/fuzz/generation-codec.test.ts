@@ -1,12 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { CodedError } from "../../src/base/index.ts";
-import {
-  decodeGeneration,
-  encodeGeneration,
-  type GenerationDraft,
-  newestRecordFormat,
-} from "../../src/storage/records/generation-codec.ts";
+import { newestRecordFormat } from "../../src/storage/records/formats.ts";
+import { decodeGeneration, encodeGeneration, type GenerationDraft } from "../../src/storage/records/generation-codec.ts";
 
 const draft: GenerationDraft = {
   format: 1,

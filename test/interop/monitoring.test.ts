@@ -12,7 +12,7 @@ test.skipIf(missing !== undefined && !required)("Prometheus accepts the configur
   await using home = await PeerHome.open();
   await home.write("alerts.yml", await recipe("alerts.yml"));
   const file = await home.write("prometheus.yml", await recipe("prometheus.yml"));
-  await expect(home.run("promtool", ["check", "config", file])).resolves.toContain("15 rules found");
+  await expect(home.run("promtool", ["check", "config", file])).resolves.toContain("17 rules found");
 });
 
 test.skipIf(missing !== undefined && !required)("each alert fires for what it is about, and not for what only looks like it", async () => {

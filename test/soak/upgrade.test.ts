@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { hash } from "bcrypt";
 import { describe, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
-import { newestRecordFormat } from "../../src/storage/index.ts";
+import { formatOf } from "../../src/storage/index.ts";
 import { until } from "../support/base/until.ts";
 import { nodeClient } from "../support/client/node-client.ts";
 import { type RestartLog, runRestartClient } from "../support/client/restart-clients.ts";
@@ -138,7 +138,8 @@ describe.each(releases)("a rollback to $commit", ({ commit, recordFormat }) => {
     return { release, node, work, push, refs };
   }
 
-  const needsPin = recordFormat < newestRecordFormat;
+  // No record requires a later format of its readers.
+  const needsPin = recordFormat < formatOf.leases;
 
   test(`works ${needsPin ? "with" : "without"} storage.max_record_format, also on the migrated catalog`, async () => {
     await using cluster = new ScratchCluster();

@@ -1,4 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import protobuf from "protobufjs";
 import { expect, test } from "vitest";
@@ -64,8 +65,8 @@ test("docs/reference/metrics.md lists every metric", () => {
 });
 
 test("a golden file lists the project's own messages with their field numbers, which are frozen", () => {
-  const root = new protobuf.Root();
-  root.resolvePath = (_origin, target) => join(protoDir, target);
+  const root = protobuf.Root.fromJSON(createRequire(import.meta.url)("protobufjs/google/protobuf/descriptor.json"));
+  root.resolvePath = (_origin, target) => (target === "google/protobuf/descriptor.proto" ? null : join(protoDir, target));
   root.loadSync(["cluster", "generation", "redirect"].map((name) => `gitaly_gossip/v1/${name}.proto`)).resolveAll();
   const sections: string[] = [];
   const visit = (object: protobuf.ReflectionObject) => {

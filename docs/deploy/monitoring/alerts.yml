@@ -139,3 +139,19 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalycertificateends
+
+      - alert: GitalyHooksUndelivered
+        expr: gitaly_hook_outbox_oldest_age_seconds > 900
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} of {{ $labels.job }} has failed to deliver a post-receive notification for {{ $value | humanizeDuration }}"
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalyhooksundelivered
+
+      - alert: GitalyTaskFails
+        expr: increase(gitaly_task_failures_total[3h]) >= 2 unless changes(gitaly_task_last_success_timestamp_seconds[3h]) > 0
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The task {{ $labels.task }} on {{ $labels.instance }} of {{ $labels.job }} keeps failing"
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalytaskfails

@@ -1,4 +1,4 @@
-import { leaseFormat, type ReadLeases } from "../../storage/index.ts";
+import { formatOf, type ReadLeases } from "../../storage/index.ts";
 
 /** The line of `gitaly status` about read leases. It is always ok: without a lease, reads are only slower. Empty if there is nothing to say. */
 export function leaseChecks(
@@ -9,7 +9,8 @@ export function leaseChecks(
   if (!lease && recallsSent + counts.revocationsSent === 0) return [];
   const stateOf = () => {
     if (!lease) return "off";
-    if (writableFormat < leaseFormat) return `waiting until all members and storage.max_record_format allow record format ${leaseFormat}`;
+    if (writableFormat < formatOf.leases)
+      return `waiting until all members and storage.max_record_format allow record format ${formatOf.leases}`;
     if (!isUsable) return "paused after a revocation or for a drain";
     return renewalError === "" ? "on" : `the last renewal failed (${renewalError})`;
   };

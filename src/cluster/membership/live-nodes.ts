@@ -1,4 +1,5 @@
 import { isGone, type MemberStatus, type MemberView } from "../../routing/index.ts";
+import type { MemberViews } from "./member-view.ts";
 
 const liveStatuses: ReadonlySet<MemberStatus> = new Set(["warming", "ready", "draining", "alive", "suspect"]);
 
@@ -8,6 +9,18 @@ const counted = new WeakMap<MemberView, number>();
 /** The names of the members that run this software, and whether each of them is live. */
 export function livenessOf({ members }: MemberView): ReadonlyMap<string, boolean> {
   return new Map(members.filter(({ grpcAddress }) => grpcAddress !== "").map(({ name, status }) => [name, liveStatuses.has(status)]));
+}
+
+/** Calls `listener` when a live node goes, or repositories get other owners. */
+export function onOwnersChange(views: Pick<MemberViews, "current" | "onChange">, listener: () => void): Disposable {
+  let before = views.current;
+  return views.onChange(() => {
+    const [was, now] = [before, views.current];
+    before = now;
+    if (was.ring.fingerprint !== now.ring.fingerprint) return listener();
+    const liveness = livenessOf(now);
+    if ([...livenessOf(was)].some(([name, isLive]) => isLive && !liveness.get(name))) listener();
+  });
 }
 
 /** The number of live nodes in the view, this one included. Members of other software, which have no gRPC address, do not count. */

@@ -1,7 +1,7 @@
 import { compareUtf8, hostPort } from "../../base/index.ts";
 import { Ring, ringHashVersion, type Site } from "../../ring/index.ts";
 import { type MemberInfo, type MemberStatus, type MemberView, maxWeight, ringWithout } from "../../routing/index.ts";
-import { protectionFormat } from "../../storage/index.ts";
+import { formatOf } from "../../storage/index.ts";
 import { type AnnouncedFacts, decodeNodeMeta } from "./node-meta.ts";
 import { defaultRing, type RingSettings } from "./ring-settings.ts";
 import { conflictsBetween } from "./setting-conflicts.ts";
@@ -42,7 +42,7 @@ export function toMemberView(self: string, records: readonly GossipRecord[], set
       note,
       httpOnLoopback: node?.httpOnLoopback,
       supportsProbe: node?.settings && true,
-      ignoresProtection: node && node.recordFormat < protectionFormat ? true : undefined,
+      ignoresProtection: node && node.recordFormat < formatOf.protection ? true : undefined,
       lease: node?.lease,
       conflicts: conflicts.length > 0 ? conflicts : undefined,
     };

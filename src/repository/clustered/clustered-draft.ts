@@ -48,7 +48,7 @@ export class ClusteredDraft extends ClusteredWrite {
     await outbox?.written;
     const generation = await storage.create(
       this.#path,
-      { ...options, head, actor: this.caller.user, content: { refs, packs, attach } },
+      { ...options, head, actor: this.caller.user, content: { refs, packs, attach, outbox: outbox?.committedEntries(results) } },
       signal,
     );
     this.#repoId = generation.repoId;

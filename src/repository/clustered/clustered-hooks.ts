@@ -1,20 +1,13 @@
-import type { Clock, Random } from "../../base/index.ts";
-import { type HookedRepositories, type Hooks, PushHooks } from "../../hooks/index.ts";
-import type { Logger } from "../../observability/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
+import { type HookedRepositories, PushHooks, type PushHooksDeps } from "../../hooks/index.ts";
 import type { HookCopies } from "../custom-hooks/hook-copies.ts";
 import type { QuarantineRegistry } from "../quarantine-registry.ts";
 import type { StoredCustomHooks } from "./stored-custom-hooks.ts";
 import { StoredOutbox, type StoredOutboxDeps } from "./stored-outbox.ts";
 
-export interface ClusteredHooksDeps extends StoredOutboxDeps, MonitorDeps {
-  readonly hooks: Hooks;
+export interface ClusteredHooksDeps extends StoredOutboxDeps, Omit<PushHooksDeps, "repositories"> {
   readonly copies: Pick<HookCopies, "with">;
   readonly quarantines: QuarantineRegistry;
   readonly stored: Pick<StoredCustomHooks, "directoryToRun" | "warnIfSkipped">;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
 }
 
 /** The hooks of repositories in an object store. They see copies of the repositories, in which they cannot move refs. */

@@ -15,7 +15,7 @@ import type { Catalog, CatalogCaller, CatalogQuery, CatalogToken } from "../../c
 import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
-import type { Logger, Tracer } from "../../observability/index.ts";
+import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
 import { checkRefsDigest, type ProtectionChange, type PushRestrictions } from "../../refs/index.ts";
 import { type Generation, newestForClient, type PublicObjects, type RepositoryStorage } from "../../storage/index.ts";
 import { type MonitorDeps, type PeriodicTask, TaskTracker } from "../../tasks/index.ts";
@@ -73,6 +73,7 @@ export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCa
   readonly catalog: Catalog;
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly metrics?: Metrics | undefined;
   readonly tracer?: Tracer | undefined;
   readonly hooks: Hooks;
   /** Default: none. */
@@ -176,6 +177,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     return [
       { name: "object_storage", ok: storeOk, message: storeOk ? "" : message || lastError || `the object store is ${state}` },
       { name: "database", ok: databaseProblem === "", message: databaseProblem },
+      ...this.#pushHooks.backlog.checks,
     ];
   }
 

@@ -39,6 +39,13 @@ export function publishRequest(pin: VersionPin, writes: CheckedWrites, deps: Pub
     atomic: requests.length > 1 || requests.some(({ atomic }) => atomic),
     packs,
     prerequisite,
+    committedEntries: (results) => {
+      const left = [...results];
+      return requests.flatMap(({ commands, outbox }) => {
+        const own = left.splice(0, commands.length);
+        return outbox?.committedEntries(own) ?? [];
+      });
+    },
     keepsTargets: outboxes.length > 0,
     keepsHead: requests.some(({ origin }) => !originRules[origin].setsHead),
     pushes: requests.length,

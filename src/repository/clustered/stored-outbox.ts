@@ -1,10 +1,18 @@
 import { LRUCache } from "lru-cache";
 import { type Clock, CodedError } from "../../base/index.ts";
-import { maxNoticeBytes, type Outbox, type OutboxEntry, parseOutboxEntry, type ReadOutboxEntry } from "../../hooks/index.ts";
+import {
+  type AppliedCommands,
+  committedCommands,
+  maxNoticeBytes,
+  type Outbox,
+  type OutboxEntry,
+  type PendingEntry,
+  parseOutboxEntry,
+} from "../../hooks/index.ts";
 import { listPages, type ObjectStore } from "../../objectstore/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { zeroOid } from "../../refs/index.ts";
-import { digestOfBytes, outboxPrefix, type RepositoryStorage } from "../../storage/index.ts";
+import { type CommittedEntry, zeroOid } from "../../refs/index.ts";
+import { digestOfBytes, type Generation, outboxPrefix, type RepositoryStorage } from "../../storage/index.ts";
 
 export interface StoredOutboxDeps {
   readonly store: Pick<ObjectStore, "put" | "get" | "list" | "delete">;
@@ -26,14 +34,19 @@ export interface OutboxCluster {
   withoutRelay?(): readonly string[];
 }
 
-/** A push that has not committed after this time never will. Also the age at which the entries of unknown nodes are taken over. */
-const settledAfterMs = 3_600_000;
+/** A push whose entry was not renewed for this long will never be committed. */
+const abandonedAfterMs = 3_600_000;
 
 /** The hooks' outbox in the object store, so that another node can notify the hooks if this one dies. */
 export class StoredOutbox implements Outbox {
   readonly #deps: StoredOutboxDeps;
-  /** The last generation in which the refs of an entry had not moved. A busy repository has many, and each round checks again. */
+  /** The last generation up to which an entry was not committed. A busy repository has many, and each round checks again. */
   readonly #checkedGenerations = new LRUCache<string, number>({ max: 10_000 });
+  /** The entries that records commit, by number and path. The entries of a dead node search the same records. */
+  readonly #committed = new LRUCache<string, readonly CommittedEntry[]>({
+    maxSize: 16 * 1024 ** 2,
+    sizeCalculation: (entries) => entries.reduce((sum, { moved }) => sum + 256 + moved.length, 256),
+  });
 
   constructor(deps: StoredOutboxDeps) {
     this.#deps = deps;
@@ -47,55 +60,83 @@ export class StoredOutbox implements Outbox {
     await this.#deps.store.delete(this.#key(entry), signal);
   }
 
-  async *pending(isInProgress: (id: string) => boolean, signal: AbortSignal): AsyncGenerator<ReadOutboxEntry> {
-    const { store, clock, cluster } = this.#deps;
-    const known = new Map([...cluster.nodes()].map(([name, isAlive]) => [folderOf(name), isAlive]));
+  async *pending(signal: AbortSignal): AsyncGenerator<PendingEntry> {
+    const { store, cluster, logger } = this.#deps;
+    // A node that gossip does not know is gone too. This one owns no repository before it has joined.
+    const live = new Set([...cluster.nodes()].flatMap(([name, isAlive]) => (isAlive ? [folderOf(name)] : [])));
     const own = folderOf(cluster.self);
     for await (const page of listPages(store, { prefix: outboxPrefix }, signal)) {
-      for (const { key, lastModifiedMs } of page.objects) {
+      for (const { key } of page.objects) {
         const [folder = "", id = ""] = key.slice(outboxPrefix.length).split("/");
-        const isOwn = folder === own;
-        const isOrphan = known.get(folder) === false || (!known.has(folder) && clock.now() - lastModifiedMs > settledAfterMs);
-        if (isOwn ? isInProgress(id) : !isOrphan) continue;
-        yield async (readSignal) => {
+        if (folder !== own && live.has(folder)) continue;
+        const read = async (readSignal: AbortSignal) => {
           const text = await store.get(key, maxNoticeBytes, readSignal);
           const entry = text && decodeEntry(text);
-          if (text && !entry) this.#deps.logger.warn("a damaged hook notice cannot be delivered; delete it from the store", { key });
-          return entry && (isOwn || cluster.isMine(entry.repository.relativePath)) ? entry : undefined;
+          if (text && !entry) logger.warn("a damaged hook notice cannot be delivered; delete it from the store", { key });
+          return entry && (folder === own || cluster.isMine(entry.repository.relativePath)) ? entry : undefined;
         };
+        yield { id, read };
       }
     }
   }
 
-  /** Looks for the generation in which the refs have the new values of the push. */
-  async appliedCommands(
-    { id, repository, base, commands, writtenAtMs }: OutboxEntry,
-    signal: AbortSignal,
-  ): Promise<OutboxEntry["commands"] | undefined> {
+  /** Looks for the record that commits the entry. Where a record does not list its entries, infers what it may have moved. */
+  async appliedCommands(entry: OutboxEntry, signal: AbortSignal): Promise<AppliedCommands> {
     const { storage, clock } = this.#deps;
-    for (let n = (this.#checkedGenerations.get(id) ?? base) + 1; ; n++) {
-      const [found] = await storage.historyPastDamage(repository.relativePath, { from: n, limit: 1 }, signal);
-      if (found && "unreadable" in found) return commands;
-      if (found?.generation.n !== n) break;
-      const { generation } = found;
-      if (generation.state === "deleted" || generation.writtenAtMs - writtenAtMs > settledAfterMs) return [];
-      using held = await storage.refTable(generation, signal).catch((error: unknown) => {
-        if (!CodedError.is(error, "artifact_missing")) throw error;
-        return undefined;
-      });
-      // Its refs were garbage-collected. A spurious notification is better than a lost one.
-      if (!held) return commands;
-      const none = zeroOid(generation.objectFormat);
-      const moved = commands.filter(({ ref, newOid }) => (held.refs.get(ref)?.oid ?? none) === newOid);
-      if (moved.length > 0) return moved;
-      this.#checkedGenerations.set(id, n);
+    const { id, repository, commands } = entry;
+    // Read before the records, so that no commit falls between the two.
+    const isAbandoned = clock.now() - entry.writtenAtMs > abandonedAfterMs;
+    const inferred = new Set<OutboxEntry["commands"][number]>();
+    const found = () => commands.filter((command) => inferred.has(command));
+    for (let n = Math.max(entry.base, this.#checkedGenerations.get(id) ?? 0) + 1; inferred.size < commands.length; n++) {
+      const cacheKey = `${n} ${repository.relativePath}`;
+      let listed = this.#committed.get(cacheKey);
+      if (!listed) {
+        const [record] = await storage.historyPastDamage(repository.relativePath, { from: n, limit: 1 }, signal);
+        if (record && "unreadable" in record) return { commands };
+        if (record?.generation.n !== n) return { commands: found(), ...(!isAbandoned && { openAfter: n - 1 }) };
+        const { generation } = record;
+        if (generation.state === "deleted") break;
+        listed = listedEntries(generation);
+        if (listed) this.#committed.set(cacheKey, listed);
+        else for (const command of await this.#mayHaveMoved(entry, generation, signal)) inferred.add(command);
+      }
+      const committed = listed?.find((one) => one.id === id);
+      if (committed) return { commands: committedCommands(entry, committed) };
+      if (inferred.size === 0) this.#checkedGenerations.set(id, n);
     }
-    return clock.now() - writtenAtMs > settledAfterMs ? [] : undefined;
+    return { commands: found() };
+  }
+
+  /** The commands whose refs a generation has changed. In a record of the entry's node, a later push may have replaced their values. */
+  async #mayHaveMoved({ node, commands }: OutboxEntry, generation: Generation, signal: AbortSignal): Promise<OutboxEntry["commands"]> {
+    const { storage } = this.#deps;
+    const { path, n, repoId, writer, objectFormat } = generation;
+    const [previous] = n > 1 ? await storage.historyPastDamage(path, { from: n - 1, limit: 1 }, signal) : [];
+    if (previous && "unreadable" in previous) return commands;
+    try {
+      using before = previous?.generation.repoId === repoId ? await storage.refTable(previous.generation, signal) : undefined;
+      using after = await storage.refTable(generation, signal);
+      const none = zeroOid(objectFormat);
+      return commands.filter(({ ref, newOid }) => {
+        const oid = after.refs.get(ref)?.oid ?? none;
+        return oid !== (before?.refs.get(ref)?.oid ?? none) && (oid === newOid || writer === node);
+      });
+    } catch (error) {
+      if (!CodedError.is(error, "artifact_missing")) throw error;
+      // The refs were garbage-collected. A spurious notification is better than a lost one.
+      return commands;
+    }
   }
 
   #key({ id, node }: OutboxEntry): string {
     return `${outboxPrefix}${folderOf(node)}/${id}`;
   }
+}
+
+/** Undefined if the record may commit entries and does not list them. */
+function listedEntries({ change }: Generation): readonly CommittedEntry[] | undefined {
+  return change && (change.outbox ?? (change.kind === "push" || change.kind === "create" ? undefined : []));
 }
 
 /**

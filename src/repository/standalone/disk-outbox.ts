@@ -1,7 +1,7 @@
-import { open, readdir, readFile, rename, rm } from "node:fs/promises";
+import { open, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { identifyProcess, isRunning, type ProcessIdentity } from "../../base/index.ts";
-import { type Outbox, type OutboxEntry, parseOutboxEntry, type ReadOutboxEntry } from "../../hooks/index.ts";
+import { identifyProcess, isRunning, type ProcessIdentity, parseJson } from "../../base/index.ts";
+import { type AppliedCommands, type Outbox, type OutboxEntry, type PendingEntry, parseOutboxEntry } from "../../hooks/index.ts";
 import { type RefSnapshot, zeroOid } from "../../refs/index.ts";
 import { earlyWriteFailure } from "./disk-error.ts";
 import { fsyncPath } from "./migrate-pack.ts";
@@ -40,27 +40,42 @@ export class DiskOutbox implements Outbox {
   }
 
   async remove(entry: OutboxEntry): Promise<void> {
+    // In this order, a crash leaves no file that nothing removes.
+    await rm(this.#appliedFile(entry), { force: true });
     await rm(this.#file(entry), { force: true });
   }
 
-  async *pending(isInProgress: (id: string) => boolean): AsyncGenerator<ReadOutboxEntry> {
+  /** In a file of its own, which is not synced: without it, the commands are inferred. */
+  async noteApplied(entry: OutboxEntry): Promise<void> {
+    await writeFile(this.#appliedFile(entry), JSON.stringify(entry.commands), { mode: 0o600 }).catch(() => {});
+  }
+
+  async *pending(): AsyncGenerator<PendingEntry> {
     for (const { outboxDir } of this.#deps.storages) {
       // A storage that takes no writes may lack the directory.
       for (const name of await readdir(outboxDir).catch(() => [])) {
-        if (!name.endsWith(suffix) || isInProgress(name.slice(0, -suffix.length))) continue;
-        yield async () => {
+        if (!name.endsWith(suffix)) continue;
+        const read = async () => {
           const text = await readFile(join(outboxDir, name), "utf8").catch(() => "");
           const entry = parseOutboxEntry(text) as (OutboxEntry & { readonly process: ProcessIdentity }) | undefined;
           return entry && (entry.process.pid === process.pid || !isRunning(entry.process)) ? entry : undefined;
         };
+        yield { id: name.slice(0, -suffix.length), read };
       }
     }
   }
 
-  async appliedCommands({ repository, commands }: OutboxEntry, signal: AbortSignal): Promise<OutboxEntry["commands"]> {
-    const now = await this.#deps.readRefs(repository, signal);
+  async appliedCommands(entry: OutboxEntry, signal: AbortSignal): Promise<AppliedCommands> {
+    const now = await this.#deps.readRefs(entry.repository, signal);
+    if (!now) return { commands: [] };
+    const noted = parseJson(await readFile(this.#appliedFile(entry), "utf8").catch(() => ""));
+    if (Array.isArray(noted)) return { commands: noted as OutboxEntry["commands"] };
     // Another push may have moved a ref once more, so that its value is neither the old nor the new one.
-    return now ? commands.filter(({ ref, oldOid }) => (now.refs.get(ref)?.oid ?? zeroOid(now.objectFormat)) !== oldOid) : [];
+    return { commands: entry.commands.filter(({ ref, oldOid }) => (now.refs.get(ref)?.oid ?? zeroOid(now.objectFormat)) !== oldOid) };
+  }
+
+  #appliedFile(entry: OutboxEntry): string {
+    return join(this.#dir(entry), `${entry.id}.applied`);
   }
 
   #dir({ repository }: OutboxEntry): string {

@@ -1,22 +1,16 @@
 import { join } from "node:path";
 import { LRUCache } from "lru-cache";
-import { type Clock, CodedError, type Random, type RepositoryName } from "../../base/index.ts";
-import { findMisplacedScripts, type Hooks, PushHooks } from "../../hooks/index.ts";
-import type { Logger } from "../../observability/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
+import { CodedError, type RepositoryName } from "../../base/index.ts";
+import { findMisplacedScripts, PushHooks, type PushHooksDeps } from "../../hooks/index.ts";
 import type { QuarantineRegistry } from "../quarantine-registry.ts";
 import { DiskOutbox } from "./disk-outbox.ts";
 import type { DiskRepository } from "./disk-repository.ts";
 import type { StorageDirectory } from "./storage-directory.ts";
 
-export interface StandaloneHooksDeps extends MonitorDeps {
-  readonly hooks: Hooks;
+export interface StandaloneHooksDeps extends Omit<PushHooksDeps, "repositories"> {
   readonly storages: readonly StorageDirectory[];
   readonly find: (repository: RepositoryName) => Promise<DiskRepository>;
   readonly quarantines: QuarantineRegistry;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
 }
 
 /** The hooks of bare repositories on the disk. Each repository can have its own in `custom_hooks`, as with Gitaly. */

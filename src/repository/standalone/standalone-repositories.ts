@@ -15,6 +15,7 @@ import {
 } from "../../base/index.ts";
 import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
+import type { Metrics } from "../../observability/index.ts";
 import { checkRefsDigest, isRefName, type ProtectionChange, type PushRestrictions, type RefUpdate } from "../../refs/index.ts";
 import { PeriodicTask, type TaskDeps, TaskTracker } from "../../tasks/index.ts";
 import { type CustomHooks, checkHookFiles } from "../custom-hooks/custom-hooks.ts";
@@ -62,6 +63,7 @@ export interface StandaloneRepositoriesOptions {
 export interface StandaloneRepositoriesDeps extends TaskDeps {
   readonly git: Git;
   readonly hooks: Hooks;
+  readonly metrics?: Metrics | undefined;
   /** Default: none. */
   readonly pushRestrictions?: PushRestrictions | undefined;
 }
@@ -142,7 +144,8 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   }
 
   get checks(): readonly RepositoryCheck[] {
-    return this.#storages.map(({ name, error }) => ({ name: `storage ${name}`, ok: error === "", message: error }));
+    const storages = this.#storages.map(({ name, error }) => ({ name: `storage ${name}`, ok: error === "", message: error }));
+    return [...storages, ...this.#pushHooks.backlog.checks];
   }
 
   async open(name: RepositoryName, signal: AbortSignal, options: OpenOptions = {}): Promise<RepositoryVersion> {

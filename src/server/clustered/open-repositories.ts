@@ -91,6 +91,7 @@ export async function openRepositories(
       clock,
       random,
       logger,
+      metrics,
       tracer,
       tasks,
       store,

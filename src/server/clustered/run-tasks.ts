@@ -7,6 +7,7 @@ import {
   LoadWatch,
   liveNodes,
   noDatabase,
+  onOwnersChange,
   openHeatWatch,
   type PeerCredentials,
   persistPeersTask,
@@ -15,7 +16,7 @@ import {
 import type { Config } from "../../config/index.ts";
 import { ExpirySweep, GarbageSweep } from "../../maintenance/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
-import { changeMarkFormat, type RepositoryStorage, readClusterId, SweepMarks } from "../../storage/index.ts";
+import { formatOf, type RepositoryStorage, readClusterId, SweepMarks } from "../../storage/index.ts";
 import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import type { NodeDatabase } from "../database/open-database.ts";
 import { reconcileCatalog } from "../database/reconcile-catalog.ts";
@@ -58,7 +59,7 @@ export async function runTasks(config: Config, parts: NodeParts, cluster: Cluste
   // Each share of the collection runs on one node at a time.
   const isMine = (key: string) => views.current.ring.owners(key, 1)[0]?.name === name;
   // A capped format keeps a rollback open, and no node of this version would witness the writes after it.
-  const areMarksComplete = () => gossip.writableFormat() >= changeMarkFormat;
+  const areMarksComplete = () => gossip.writableFormat() >= formatOf.changeMarks;
   const { gcIntervalMs, fullPassIntervalMs = defaultFullPassIntervalMs } = config.storage;
   const marks = new SweepMarks({ clock, random, store });
   const garbage = new GarbageSweep(
@@ -82,11 +83,14 @@ export async function runTasks(config: Config, parts: NodeParts, cluster: Cluste
     ]);
   };
 
+  const { hookOutbox } = served.repositories;
+  using _takingOver = hookOutbox && onOwnersChange(views, () => hookOutbox.wake());
+
   await Promise.all([
     served.takeover.warmUp(signal),
     run(membershipTasks(config, parts, cluster)),
     run([stored.cacheWatch.task, stored.storeWatch.task, ...storeMaintenanceTasks({ clock, random, logger, tasks, store, storage })]),
-    run([served.revokedTokens.task, served.repositories.hookOutbox, garbage.task, garbage.memberWatch]),
+    run([served.revokedTokens.task, hookOutbox, garbage.task, garbage.memberWatch]),
     run([database.openTask(databaseLocation, settings)]),
     withDatabase(),
   ]);

@@ -1,11 +1,7 @@
 import { type Random, randomHex } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import { listPages } from "../../objectstore/index.ts";
-import { leaseFormat } from "../records/generation-codec.ts";
 import { changeMarksPrefix } from "../records/keys.ts";
-
-/** Nodes that announce this record format leave change marks. */
-export const changeMarkFormat = leaseFormat;
 
 /** A node sends no further mark for writes within this time after it sent one. */
 export const markCoversMs = 3_600_000;

@@ -2,8 +2,8 @@ import { CodedError } from "../../base/index.ts";
 import { listAll } from "../../objectstore/index.ts";
 import { type ChangeDeps, type ChangeOptions, changeRepository } from "../commit/change-repository.ts";
 import { checkNotLost, type LostRecordsDeps } from "../records/damage-error.ts";
+import { formatOf } from "../records/formats.ts";
 import type { Generation } from "../records/generation.ts";
-import { checksumFormat } from "../records/generation-codec.ts";
 import { decodeRepositoryPath, markersPrefix, parseMarkerName } from "../records/keys.ts";
 
 /**
@@ -17,7 +17,7 @@ export async function addChecksums(
   signal: AbortSignal,
 ): Promise<number> {
   const prefix = markersPrefix(poolId);
-  const change = (base: Generation) => (base.format < checksumFormat ? {} : undefined);
+  const change = (base: Generation) => (base.format < formatOf.checksum ? {} : undefined);
   let added = 0;
   for (const { key } of await listAll(deps.store, prefix, signal)) {
     const marker = parseMarkerName(key.slice(prefix.length));

@@ -3,8 +3,8 @@ import { changeRepository } from "../commit/change-repository.ts";
 import { gcEpochSlack } from "../commit/commit-blocker.ts";
 import { parseLfsKey } from "../lfs/lfs-keys.ts";
 import { checkNotLost } from "../records/damage-error.ts";
+import { formatOf } from "../records/formats.ts";
 import type { Generation } from "../records/generation.ts";
-import { checksumFormat } from "../records/generation-codec.ts";
 import { parseArtifactName } from "../records/keys.ts";
 import { markerKeys, writeMarkers, writeTombstone } from "../records/markers.ts";
 import { writtenAtMs } from "../records/retained-names.ts";
@@ -78,7 +78,7 @@ export class PoolCollector {
       heldBack: waiting.length,
       unaccounted: filesWithAction("report").length,
       isClean: deletable.length === unneeded.length && !changesWithTime(files, members, deletable),
-      lacksChecksums: [...members.incarnations.values()].some((member) => member.state === "live" && member.format < checksumFormat),
+      lacksChecksums: [...members.incarnations.values()].some((member) => member.state === "live" && member.format < formatOf.checksum),
     };
   }
 

@@ -2,6 +2,7 @@ import { type Clock, CodedError, type Random, randomHex, runInSlices, type Steps
 import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Counter, Histogram, Logger, Metrics } from "../../observability/index.ts";
 import {
+  type CommittedEntry,
   checkSameTargets,
   initialHead,
   mergeUpdates,
@@ -72,6 +73,7 @@ interface Plan {
   readonly members: readonly PushMember[];
   readonly refs: RefStack;
   readonly merged: MergedGroup;
+  readonly outbox: readonly CommittedEntry[];
   /** Whether the commit would change nothing. */
   readonly isEmpty: boolean;
 }
@@ -200,8 +202,11 @@ export class GroupCommit {
         remaining.map(({ member: { request }, ...findings }) => ({ updates: request.updates, atomic: request.atomic, ...findings })),
       ),
     );
-    const isEmpty = merged.isEmpty && !this.#members.some(({ isObjectsOnly }) => isObjectsOnly);
-    return { base, members: this.#members, refs, merged, isEmpty };
+    const outbox = merged.pushes.flatMap(({ results }, i) => this.#members[i]?.request.committedEntries?.(results) ?? []);
+    // Pushes that undo each other still need a record, or a crash would lose their notifications.
+    const notifies = outbox.length > 0 && merged.pushes.some(({ changes }) => changes);
+    const isEmpty = merged.isEmpty && !notifies && !this.#members.some(({ isObjectsOnly }) => isObjectsOnly);
+    return { base, members: this.#members, refs, merged, outbox, isEmpty };
   }
 
   #settleMerged({ members, merged }: Plan, generation: Generation): void {
@@ -214,9 +219,9 @@ export class GroupCommit {
     for (const member of this.#members) member.settleAll(base, "unknown", "outcome unknown: fetch and compare before pushing again");
   }
 
-  async #build({ base, members, refs, merged }: Plan, signal: AbortSignal): Promise<{ record: SlotRecord; stack: RefStack }> {
+  async #build({ base, members, refs, merged, outbox }: Plan, signal: AbortSignal): Promise<{ record: SlotRecord; stack: RefStack }> {
     // Each slot gets a new transaction id. It distinguishes this record from one that arrives late.
-    const transaction = this.#transaction("push");
+    const transaction = this.#transaction({ kind: "push", outbox });
     const stack = await runInSlices(refs.updateSteps(merged.changes, { areCurrent: true }));
     const upload = (merge: TableMerge) => this.#deps.refTables.upload({ ...base, txid: transaction.txid }, merge, signal);
     const { refTables, inlineRefTable } = await storeRefs(base, stack, this.#options.inlineRefTableBytes, upload, signal);
@@ -234,13 +239,13 @@ export class GroupCommit {
     return { record: this.#deps.encode(draft), stack };
   }
 
-  #transaction(kind: string): Transaction {
+  #transaction(change: Omit<Transaction["change"], "actor">): Transaction {
     const actors = new Set(this.#members.map(({ request }) => request.actor ?? "").filter((actor) => actor !== ""));
     return {
       txid: randomHex(this.#deps.random, idByteCount),
       writer: this.#options.writer,
       writtenAtMs: this.#deps.clock.now(),
-      change: { kind, actor: [...actors].join(", ").slice(0, 200) },
+      change: { ...change, actor: [...actors].join(", ").slice(0, 200) },
     };
   }
 
@@ -252,7 +257,13 @@ export class GroupCommit {
     const outcome = await fillSlot(this.#deps, record, signal);
     if (outcome.outcome !== "unresolved") return outcome;
     using grace = startDeadline(this.#deps.clock, this.#options.poisonTimeoutMs, closing);
-    const poison = this.#deps.encode(successor(base, this.#transaction("no change")));
+    let poison: SlotRecord;
+    try {
+      poison = this.#deps.encode(successor(base, this.#transaction({ kind: "no change" })));
+    } catch (error) {
+      // The record may still land, so the pushes must not be reported as failed.
+      return { outcome: "unresolved", error };
+    }
     const final = await fillSlot(this.#deps, poison, grace.signal);
     if (final.outcome === "lost" && final.record.txid === record.generation.txid) return { outcome: "won" };
     if (final.outcome === "won" || final.outcome === "lost") return { outcome: "refused", error: commitTimeoutError(base.path) };

@@ -1,5 +1,5 @@
 import type { ByteString } from "../../base/index.ts";
-import type { LocalPack, PushRestrictions, RefResult, RefUpdate } from "../../refs/index.ts";
+import type { CommittedEntry, LocalPack, PushRestrictions, RefResult, RefUpdate } from "../../refs/index.ts";
 import type { Generation, Pack } from "../records/generation.ts";
 
 export interface PublishRequest {
@@ -13,6 +13,8 @@ export interface PublishRequest {
   readonly packs: readonly LocalPack[];
   /** Other writes that run beside the uploads, and must be durable before the record is sent. If it rejects, nothing is committed. */
   readonly prerequisite?: Promise<unknown> | undefined;
+  /** The outbox entries that these results of `updates` commit, for the record. Called after `prerequisite`. Default: none. */
+  readonly committedEntries?: (results: readonly RefResult[]) => readonly CommittedEntry[];
   /** The pushing user, if known. */
   readonly actor?: string;
   /** Whether HEAD is left unchanged even if this creates the first branch. Default false. */

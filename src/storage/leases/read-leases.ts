@@ -1,8 +1,9 @@
 import { CodedError, deferred, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
 import type { MonitorDeps } from "../../tasks/index.ts";
+import { formatOf } from "../records/formats.ts";
 import type { Generation, Lease } from "../records/generation.ts";
-import { type GenerationDraft, generationLimits, leaseFormat } from "../records/generation-codec.ts";
+import { type GenerationDraft, generationLimits } from "../records/generation-codec.ts";
 import type { SlotLeases } from "../records/slot.ts";
 import { Grants, maxUnconfirmedMs, type Standing } from "./grants.ts";
 import { instantOf, withDriftMargin } from "./instant.ts";
@@ -163,7 +164,7 @@ export class ReadLeases implements SlotLeases, Disposable {
 
   /** Waits until no holder serves the generation of a damaged record, even one that gossip does not know. `last` is the last readable one. */
   async outlastUnknownHolders(last: Generation, signal: AbortSignal): Promise<void> {
-    if (last.format < leaseFormat && this.#peers.leases().length === 0) return;
+    if (last.format < formatOf.leases && this.#peers.leases().length === 0) return;
     const waitMs = withDriftMargin(maxUnconfirmedMs);
     this.#deps.logger.info("waiting until no node serves a damaged generation under its read lease", { relativePath: last.path, waitMs });
     await this.#deps.clock.sleep(waitMs, signal);

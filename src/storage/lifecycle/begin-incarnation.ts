@@ -22,6 +22,7 @@ export interface BeginRequest {
   readonly path: string;
   readonly kind: string;
   readonly actor?: string;
+  readonly outbox?: NonNullable<Generation["change"]>["outbox"];
   readonly objectFormat: ObjectFormat;
   /** The pool of the repository that this one is forked from. Default: a new one. */
   readonly poolId?: string;
@@ -42,14 +43,14 @@ export async function beginIncarnation(
   deps: ChangeDeps,
   signal: AbortSignal,
 ): Promise<Generation> {
-  const { path, kind, actor = "" } = request;
+  const { path, kind, actor = "", outbox } = request;
   for (;;) {
     const before = await lastOfEndedIncarnation(path, deps, signal);
     const n = (before?.n ?? 0) + 1;
     const scope = newScope(request.poolId, deps.random);
     await using marker = await holdMarker({ ...scope, n, encodedPath: encodeRepositoryPath(path) }, request, deps, signal);
     const content = await request.content(scope, signal);
-    const transaction = newTransaction({ kind, actor }, options, deps);
+    const transaction = newTransaction({ kind, actor, ...(outbox && { outbox }) }, options, deps);
     const incarnation = { path, n, parentDigest: before?.digest ?? "", ...scope, objectFormat: request.objectFormat };
     const record = deps.encode({ ...firstGeneration(incarnation, transaction), ...content });
     const limit = { clock: deps.clock, path, timeoutMs: options.commitTimeoutMs };

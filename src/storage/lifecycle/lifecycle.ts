@@ -1,5 +1,6 @@
 import { allOrAbort, type ByteString, CodedError } from "../../base/index.ts";
 import {
+  type CommittedEntry,
   changedProtection,
   isRefName,
   type LocalPack,
@@ -43,6 +44,8 @@ interface InitialContent {
   readonly refs: PackedRefTable;
   /** They hold the whole history of the refs. */
   readonly packs: readonly LocalPack[];
+  /** The outbox entries that the creation commits. Default: none. */
+  readonly outbox?: readonly CommittedEntry[] | undefined;
   /** Stores what belongs to the new incarnation outside its generations. Called before the commit, and again after a lost race. */
   readonly attach: (incarnation: PoolIncarnation, signal: AbortSignal) => Promise<void>;
 }
@@ -65,7 +68,12 @@ export async function createRepository(
     const uploads = initial.packs.map((pack) => (own: AbortSignal) => uploadPack(deps.store, scope, pack, own));
     return { head, headChosen, expiresAtMs, refTables, inlineRefTable, packs: await allOrAbort(uploads, limited) };
   };
-  return await beginIncarnation({ path, kind: "create", actor, objectFormat, content }, options, deps, signal);
+  return await beginIncarnation(
+    { path, kind: "create", actor, outbox: initial?.outbox ?? [], objectFormat, content },
+    options,
+    deps,
+    signal,
+  );
 }
 
 /** See `RepositoryStorage.draft`. */

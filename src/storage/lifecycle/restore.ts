@@ -10,9 +10,10 @@ import { changeRepository } from "../commit/change-repository.ts";
 import { basePastDamage } from "../commit/past-damage.ts";
 import { LfsObjects } from "../lfs/lfs-objects.ts";
 import { damageError, ifDamaged } from "../records/damage-error.ts";
+import { formatOf } from "../records/formats.ts";
 import type { Generation, Pack } from "../records/generation.ts";
 import { artifactNames } from "../records/generation.ts";
-import { checksumFormat, generationLimits } from "../records/generation-codec.ts";
+import { generationLimits } from "../records/generation-codec.ts";
 import { lastOfIncarnation } from "../records/incarnation-span.ts";
 import { idByteCount } from "../records/keys.ts";
 import { readRetained } from "../records/retained-names.ts";
@@ -110,7 +111,7 @@ export async function restoreRepository(
 
 /** Of a record without a checksum, only the next one shows whether it is intact. */
 async function checkUndamaged({ path, n, format, digest }: Generation, { reader }: ChangeDeps, signal: AbortSignal): Promise<void> {
-  const next = format < checksumFormat ? await reader.slot(path, n + 1, signal).catch(ifDamaged(undefined)) : undefined;
+  const next = format < formatOf.checksum ? await reader.slot(path, n + 1, signal).catch(ifDamaged(undefined)) : undefined;
   if (next && next.parentDigest !== digest)
     throw damageError("the record of that generation is damaged", { relativePath: path, generation: n });
 }

@@ -19,6 +19,7 @@ import {
   type SymbolicRefs,
 } from "../../refs/index.ts";
 import { damageError } from "./damage-error.ts";
+import { formatOf, newestRecordFormat } from "./formats.ts";
 import type { Artifact, Generation, Pack, UnknownFields } from "./generation.ts";
 import { digestOfBytes } from "./generation.ts";
 import { type ArtifactExt, idByteCount, isId, parseArtifactName } from "./keys.ts";
@@ -26,21 +27,6 @@ import { verifyChecksum, withChecksum } from "./record-checksum.ts";
 import { findUnknownFields } from "./unknown-fields.ts";
 
 const codec = messageCodec<Message, Generation__Output>("gitaly_gossip.v1.Generation");
-
-/**
- * The newest record format that this version reads. Format 1 has exactly the fields up to `trash`; from format 2 on a record may hold
- * further fields, which a reader that does not know them ignores and a writer copies. A node of format 3 also knows `change`; no record
- * requires that of its readers. A record of format 4 may have symbolic refs. From format 5 on, every record begins with a checksum.
- * A record of format 6 may have protected branches, and one of format 7 the holders of read leases.
- */
-export const newestRecordFormat = 7;
-/** The first format with holders. The nodes that read it recall them before each write. */
-export const leaseFormat = 7;
-/** The first format with a checksum. */
-export const checksumFormat = 5;
-/** The first format with protected branches. The nodes that read it also enforce token revocations. */
-export const protectionFormat = 6;
-const symbolicRefsFormat = 4;
 
 /** Limits of a record, which writers and readers check. */
 export const generationLimits = {
@@ -64,7 +50,7 @@ const objectFormats: Readonly<Partial<Record<string, Generation["objectFormat"]>
 
 /** Whether the successor of this generation is certain to keep a commit-graph. */
 export function canStoreCommitGraph({ format }: Generation): boolean {
-  return format >= 2;
+  return format >= formatOf.laterFields;
 }
 
 /** A generation that is not encoded yet. */
@@ -85,8 +71,8 @@ export function encodeGeneration(
   const {
     headChosen,
     later,
-    change,
-    lastDrop,
+    change: _change,
+    lastDrop: _lastDrop,
     expiresAtMs,
     commitGraph,
     ancestors,
@@ -102,7 +88,7 @@ export function encodeGeneration(
   const extension: Message = {
     // Encoded only if it differs from what a reader would infer.
     ...(headChosen === impliesChosen(draft.head) ? {} : { headChosen }),
-    ...(writableFormat >= 3 ? { change: { txid: draft.txid, ...change, ...(lastDrop === undefined ? {} : { lastDrop }) } } : {}),
+    ...(writableFormat >= formatOf.change ? { change: changeMessage(draft, writableFormat) } : {}),
     ...(expiresAtMs > 0 ? { expiresAtMs } : {}),
     ...(commitGraph ? { commitGraph } : {}),
     ...(ancestors.length > 0 ? { ancestors: ancestors.map((id) => Buffer.from(id, "hex")) } : {}),
@@ -113,15 +99,15 @@ export function encodeGeneration(
   };
   // Once a repository has a record of some format, all its readers support that format.
   const readableFormat = Math.max(draft.format, writableFormat);
-  const extensible = readableFormat >= 2;
+  const extensible = readableFormat >= formatOf.laterFields;
   const neededFormat = formatNeededBy(draft);
   if (neededFormat > readableFormat) throw unsupportedFormatError(draft.path, neededFormat, pinnedFormat);
   const extended = extensible && Object.keys(extension).length > 0;
-  const hasChecksum = readableFormat >= checksumFormat;
+  const hasChecksum = readableFormat >= formatOf.checksum;
   const encoded = codec.encode({
     ...known,
-    ...(extended ? { ...extension, format: Math.max(draft.format, neededFormat, 2) } : {}),
-    ...(hasChecksum ? { format: Math.max(draft.format, neededFormat, checksumFormat) } : {}),
+    ...(extended ? { ...extension, format: Math.max(draft.format, neededFormat, formatOf.laterFields) } : {}),
+    ...(hasChecksum ? { format: Math.max(draft.format, neededFormat, formatOf.checksum) } : {}),
     parentDigest: Buffer.from(draft.parentDigest, "hex"),
     state: draft.state === "live" ? "STATE_LIVE" : "STATE_DELETED",
     objectFormat: draft.objectFormat === "sha1" ? "OBJECT_FORMAT_SHA1" : "OBJECT_FORMAT_SHA256",
@@ -148,12 +134,18 @@ export function encodeGeneration(
   }
 }
 
+function changeMessage({ txid, change, lastDrop }: GenerationDraft, writableFormat: number): NonNullable<Message["change"]> {
+  const { outbox, ...described } = change ?? {};
+  const entries = writableFormat >= formatOf.outbox && outbox?.map(({ id, moved }) => ({ id: Buffer.from(id, "hex"), moved }));
+  return { txid, ...described, ...(lastDrop === undefined ? {} : { lastDrop }), ...(entries && { outbox: { entries } }) };
+}
+
 /** The lowest format that can hold the fields which must not be left out. */
 function formatNeededBy({ holders, sameAs, protectedBranches, symbolicRefs, expiresAtMs, ancestors }: GenerationDraft): number {
-  if (holders.length > 0 || sameAs !== undefined) return leaseFormat;
-  if (protectedBranches.length > 0) return protectionFormat;
-  if (symbolicRefs.size > 0) return symbolicRefsFormat;
-  return expiresAtMs > 0 || ancestors.length > 0 ? 2 : 1;
+  if (holders.length > 0 || sameAs !== undefined) return formatOf.leases;
+  if (protectedBranches.length > 0) return formatOf.protection;
+  if (symbolicRefs.size > 0) return formatOf.symbolicRefs;
+  return expiresAtMs > 0 || ancestors.length > 0 ? formatOf.laterFields : 1;
 }
 
 function unsupportedFormatError(relativePath: string, neededFormat: number, pinnedFormat: number): CodedError {
@@ -187,7 +179,7 @@ export function decodeGeneration(
   }
   const { format } = message;
   // Checked before the format is trusted: damage must look like neither an older nor a newer version's record.
-  ensure(format < checksumFormat || checksum === "valid", "checksum is missing");
+  ensure(format < formatOf.checksum || checksum === "valid", "checksum is missing");
   if (format > newestFormat) {
     throw new CodedError("failed_precondition", "a newer version wrote this repository's newest record; upgrade this node", {
       format,
@@ -248,12 +240,12 @@ export function decodeGeneration(
 
 /** The lowest format that allows all fields of a record. */
 function lowestFormat(message: Generation__Output, later: UnknownFields | undefined): number {
-  if (message.holders.length > 0 || message.sameAs.length > 0) return leaseFormat;
-  if (message.protectedBranches.length > 0) return protectionFormat;
-  if (message.checksum.length > 0) return checksumFormat;
-  if (message.symbolicRefs.length > 0) return symbolicRefsFormat;
+  if (message.holders.length > 0 || message.sameAs.length > 0) return formatOf.leases;
+  if (message.protectedBranches.length > 0) return formatOf.protection;
+  if (message.checksum.length > 0) return formatOf.checksum;
+  if (message.symbolicRefs.length > 0) return formatOf.symbolicRefs;
   const extended = later || message.headChosen !== undefined || message.change || message.commitGraph || message.ancestors.length > 0;
-  return extended ? 2 : 1;
+  return extended ? formatOf.laterFields : 1;
 }
 
 /** The fields beyond format 1 that every reader may ignore. */
@@ -266,8 +258,9 @@ function extension(
   ensure((change?.kind.length ?? 0) + (change?.actor.length ?? 0) <= generationLimits.textLength, "a text is too long");
   const { ancestors } = message;
   ensure(ancestors.length <= generationLimits.ancestors && ancestors.every((id) => id.length === idByteCount), "ancestors are malformed");
+  const outbox = change?.outbox?.entries.map(({ id, moved }) => ({ id: id.toString("hex"), moved: new Uint8Array(moved) }));
   return {
-    change: change && { kind: change.kind, actor: change.actor },
+    change: change && { kind: change.kind, actor: change.actor, ...(outbox && { outbox }) },
     lastDrop: change?.lastDrop === undefined ? undefined : integer(change.lastDrop, "lastDrop"),
     expiresAtMs: integer(message.expiresAtMs, "expiresAtMs"),
     // A node that does not know the field copies it even when it removes the repository.

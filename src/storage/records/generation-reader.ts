@@ -2,8 +2,9 @@ import { LRUCache } from "lru-cache";
 import { type Clock, Coalescer, CodedError } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import { damageError, ifDamaged } from "./damage-error.ts";
+import { newestRecordFormat } from "./formats.ts";
 import type { Generation } from "./generation.ts";
-import { decodeGeneration, generationLimits, newestRecordFormat } from "./generation-codec.ts";
+import { decodeGeneration, generationLimits } from "./generation-codec.ts";
 import { decodeRepositoryPath, encodeRepositoryPath, generationsPrefix, slotKey, slotOfKey } from "./keys.ts";
 
 /**
@@ -55,8 +56,12 @@ export class GenerationReader {
     this.#known = new LRUCache({
       max: options.knownGenerations,
       maxSize: options.knownGenerationsBytes,
-      sizeCalculation: ({ inlineRefTable, refTables, symbolicRefs, packs, trash }) =>
-        1024 + inlineRefTable.length + 1024 * packs.length + 256 * (refTables.length + symbolicRefs.size + Object.keys(trash).length),
+      sizeCalculation: ({ inlineRefTable, refTables, symbolicRefs, packs, trash, change }) =>
+        1024 +
+        inlineRefTable.length +
+        1024 * packs.length +
+        256 * (refTables.length + symbolicRefs.size + Object.keys(trash).length) +
+        (change?.outbox ?? []).reduce((sum, { moved }) => sum + 256 + moved.length, 0),
     });
   }
 

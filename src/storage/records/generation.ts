@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { ByteString } from "../../base/index.ts";
-import type { ObjectFormat, ProtectedBranches, SymbolicRefs } from "../../refs/index.ts";
+import type { CommittedEntry, ObjectFormat, ProtectedBranches, SymbolicRefs } from "../../refs/index.ts";
 
 /** An immutable object of a pool. Its name holds repository, epoch, transaction and digest. */
 export interface Artifact {
@@ -29,12 +29,14 @@ export interface UnknownFields {
   readonly copyable: boolean;
 }
 
-/** A human-readable description of a generation's transaction. */
+/** What a generation's transaction did. */
 export interface Change {
   /** For example "push", "create" or "compact". Other versions may write further kinds. */
   readonly kind: string;
   /** The requesting user, if the node knew; "" otherwise. */
   readonly actor: string;
+  /** The entries of the hooks' outbox that a push or a creation commits. Undefined for other kinds, and below `formatOf.outbox`. */
+  readonly outbox?: readonly CommittedEntry[];
 }
 
 /** The read lease of one node process. */

@@ -1,6 +1,7 @@
 import { CodedError } from "../../base/index.ts";
+import { newestRecordFormat } from "../records/formats.ts";
 import type { Generation } from "../records/generation.ts";
-import { encodeGeneration, newestRecordFormat } from "../records/generation-codec.ts";
+import { encodeGeneration } from "../records/generation-codec.ts";
 import { encodeRepositoryPath } from "../records/keys.ts";
 import { readStoredSlot, type SlotReadDeps, slotNotWritten } from "../records/stored-slot.ts";
 import { type Findings, noFindings, problem, repairable } from "./findings.ts";

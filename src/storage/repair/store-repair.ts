@@ -4,8 +4,8 @@ import { artifactDamage } from "../artifacts/check-artifact.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import type { ChangeDeps, ChangeOptions } from "../commit/change-repository.ts";
 import { isUnreadable } from "../records/damage-error.ts";
+import { formatOf } from "../records/formats.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
-import { checksumFormat } from "../records/generation-codec.ts";
 import { firstOfIncarnation } from "../records/incarnation-span.ts";
 import { artifactKey, encodeRepositoryPath, forkMarkersPrefix } from "../records/keys.ts";
 import { missingMarkers, writeMarkers } from "../records/markers.ts";
@@ -105,7 +105,7 @@ async function checkMarkers(newest: Generation, repair: boolean, deps: SlotReadD
 
 /** Earlier releases wrote no second marker for a fork, so its absence is no damage there. The next collection writes it. */
 async function mayPredateMarker(key: string, newest: Generation, deps: SlotReadDeps, signal: AbortSignal): Promise<boolean> {
-  return key.startsWith(forkMarkersPrefix(newest.poolId)) && (await firstOfIncarnation(newest, deps, signal)).format < checksumFormat;
+  return key.startsWith(forkMarkersPrefix(newest.poolId)) && (await firstOfIncarnation(newest, deps, signal)).format < formatOf.checksum;
 }
 
 /**

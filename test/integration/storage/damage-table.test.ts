@@ -9,7 +9,7 @@ import { clusterIdKey, type ObjectStore } from "../../../src/objectstore/index.t
 import { silentLogger } from "../../../src/observability/index.ts";
 import { Attachments } from "../../../src/repository/clustered/attachments.ts";
 import { StoredOutbox } from "../../../src/repository/clustered/stored-outbox.ts";
-import { artifactsOf, attachmentKey, type Generation, protectionFormat } from "../../../src/storage/index.ts";
+import { artifactsOf, attachmentKey, formatOf, type Generation } from "../../../src/storage/index.ts";
 import * as storeKeys from "../../../src/storage/records/keys.ts";
 import { readOrCreateUrlSecret } from "../../../src/storage/records/recorded-id.ts";
 import { readAll } from "../../support/base/read-all.ts";
@@ -199,7 +199,7 @@ describe.each(damages)("other keys: %s", (how) => {
 
   test("a revocation holds on a node that has read it, and on a new node unless it was deleted", async () => {
     const store = new MemoryObjectStore();
-    const deps = { store, clock: systemClock, logger: silentLogger, view: expect.unreachable, recordFormat: () => protectionFormat };
+    const deps = { store, clock: systemClock, logger: silentLogger, view: expect.unreachable, recordFormat: () => formatOf.protection };
     const start = () => new RevokedTokens({ acceptsTokens: true, maxRecordFormat: undefined }, { ...deps, random: noJitter });
     const [warm, cold, digest] = [start(), start(), "a".repeat(64)];
     await warm.add(digest, Date.UTC(2100, 0), neverAborted);
@@ -225,8 +225,7 @@ describe.each(damages)("other keys: %s", (how) => {
       ...{ id: "1", node: "n1", base: 1, writtenAtMs: 0, listeners: [], moved: true, caller: unknownCaller, commands: [] },
       ...{ pushOptions: ["x".repeat(1000)], repository: named("a.git").repository },
     };
-    const left = async () =>
-      await Promise.all((await readAll(notices.pending(() => false, neverAborted))).map((read) => read(neverAborted)));
+    const left = async () => await Promise.all((await readAll(notices.pending(neverAborted))).map(({ read }) => read(neverAborted)));
     await notices.put(notice, neverAborted);
     expect(await left()).toEqual([notice]);
     await damage(store, (await keysOf(store))[0] as string, how);

@@ -188,3 +188,27 @@ tests:
       - expr: count by (instance) (ALERTS{alertname="GitalyCertificateEnds",alertstate="firing"})
         eval_time: 2m
         exp_samples: [{ labels: '{instance="week"}', value: 1 }]
+
+  - name: a notification that stays undelivered, and one that a retry delivers
+    interval: 1m
+    input_series:
+      - { series: 'gitaly_hook_outbox_oldest_age_seconds{job="gitaly",instance="a"}', values: "0+60x30" }
+      - { series: 'gitaly_hook_outbox_oldest_age_seconds{job="gitaly",instance="b"}', values: "0+60x17 0x12" }
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="GitalyHooksUndelivered",alertstate="firing"})
+        eval_time: 22m
+        exp_samples: [{ labels: '{instance="a"}', value: 1 }]
+
+  - name: a task that keeps failing, one that also succeeds, and one that failed once
+    interval: 1m
+    input_series:
+      - { series: 'gitaly_task_failures_total{job="gitaly",instance="a",task="broken"}', values: "0+1x60" }
+      - { series: 'gitaly_task_last_success_timestamp_seconds{job="gitaly",instance="a",task="broken"}', values: "0x60" }
+      - { series: 'gitaly_task_failures_total{job="gitaly",instance="a",task="flaky"}', values: "0+1x60" }
+      - { series: 'gitaly_task_last_success_timestamp_seconds{job="gitaly",instance="a",task="flaky"}', values: "0+60x60" }
+      - { series: 'gitaly_task_failures_total{job="gitaly",instance="a",task="once"}', values: "0 1x59" }
+      - { series: 'gitaly_task_last_success_timestamp_seconds{job="gitaly",instance="a",task="once"}', values: "0x60" }
+    promql_expr_test:
+      - expr: count by (task) (ALERTS{alertname="GitalyTaskFails",alertstate="firing"})
+        eval_time: 50m
+        exp_samples: [{ labels: '{task="broken"}', value: 1 }]

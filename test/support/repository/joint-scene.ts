@@ -123,7 +123,7 @@ export class JointScene implements AsyncDisposable {
       const wants = Object.values(refs).filter(Boolean);
       const whole = pack ?? this.packOf(wants, known);
       const written = prerequisite ?? (isApproved ? Promise.resolve() : undefined);
-      const outbox = written && { written, postReceive: async () => {} };
+      const outbox = written && { written, committedEntries: () => [], postReceive: async () => {} };
       const request = { origin, commands, atomic, outbox, pack: isApproved ? await this.#check(whole, generation) : whole };
       return () => this.joint.join(request, { base: generation, actor, staysComplete: false }, signal);
     };

@@ -8,7 +8,8 @@ import { deferred } from "../../support/base/deferred.ts";
 const repository = { storageName: "default", relativePath: "a.git" };
 
 test.each([
-  ["stops early while the listener fails", 503, 10],
+  // Ten failures, and the seven that were under way.
+  ["stops early while the listener fails", 503, 17],
   ["delivers all notices while the listener accepts them", 200, 50],
 ])("a round %s", async (_, status, expected) => {
   let reads = 0;
@@ -20,13 +21,14 @@ test.each([
   const outbox: Outbox = {
     put: async () => {},
     remove: async () => {},
-    appliedCommands: async () => undefined,
+    appliedCommands: () => expect.unreachable(),
     async *pending() {
       for (let i = 0; i < 50; i++) {
-        yield async () => {
+        const read = async () => {
           reads++;
-          return notice;
+          return { ...notice, id: String(i) };
         };
+        yield { id: String(i), read };
       }
     },
   };
@@ -54,6 +56,7 @@ test.each([
   );
   expect(hasFailed).toBe(status >= 500);
   expect(reads).toBe(expected);
+  expect(pushHooks.backlog.entries.size).toBe(hasFailed ? 50 : 0);
   expect(requester).toMatchObject({ client: "", repository: "a.git" });
 });
 
@@ -70,9 +73,9 @@ test("a repeated delivery goes only to the listener that failed, with the caller
     remove: async () => {
       stored = undefined;
     },
-    appliedCommands: async () => undefined,
+    appliedCommands: () => expect.unreachable(),
     async *pending() {
-      yield async () => parseOutboxEntry(stored ?? "");
+      yield { id: "1", read: async () => parseOutboxEntry(stored ?? "") };
     },
   };
   const requests: { host: string; body: unknown; headers: object }[] = [];
@@ -100,9 +103,9 @@ test("a repeated delivery goes only to the listener that failed, with the caller
     withDirectories: () => () => Promise.reject(new Error()),
   };
   await using pushHooks = new PushHooks({ ...shared, hooks, repositories });
-  await pushHooks.deliverPending(neverAborted);
+  await expect(pushHooks.task.runOnce()).rejects.toThrow("hooks have not accepted");
   gitlabStatus = 200;
-  await pushHooks.deliverPending(neverAborted);
+  await pushHooks.task.runOnce();
   expect(requests.map(({ host }) => host)).toEqual(["gitlab.test", "webhook.test", "gitlab.test"]);
   expect(requests[2]).toMatchObject({
     body: { gitaly_client_context_bin: "e30=" },

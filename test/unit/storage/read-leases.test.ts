@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { neverAborted, sharedAbortController } from "../../../src/base/index.ts";
 import { leaseChecks } from "../../../src/cluster/index.ts";
-import { contentDigest, type Generation, leaseFormat } from "../../../src/storage/index.ts";
+import { contentDigest, formatOf, type Generation } from "../../../src/storage/index.ts";
 import { decodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { deferred } from "../../support/base/deferred.ts";
@@ -70,7 +70,7 @@ describe("a holder", () => {
     await scene.clock.advance(3000);
     wake();
     expect(await scene.read(holder)).toBe("1 from the store");
-    expect(leaseChecks(holder.leases, leaseFormat)[0]?.message).toMatch(/^the last renewal failed/);
+    expect(leaseChecks(holder.leases, formatOf.leases)[0]?.message).toMatch(/^the last renewal failed/);
   });
 
   test("confirms a generation in the background, and stops serving it a minute after the last confirmation", async () => {
@@ -291,7 +291,7 @@ describe("a lease record", () => {
       await scene.clock.advance(6000);
     }
     expect(await scene.read(writer)).toBe("1 from the store");
-    expect((await scene.create(early, "b")).format).toBeLessThan(leaseFormat);
+    expect((await scene.create(early, "b")).format).toBeLessThan(formatOf.leases);
   });
 
   test("is rare even if another node drops this one from each", async () => {
@@ -320,7 +320,7 @@ describe("a lease record", () => {
 
 test("an earlier release refuses a record with holders", () => {
   const { bytes = new Uint8Array() } = scene.objects.get(slotKey("p.a", 1)) ?? {};
-  expect(() => decodeGeneration(bytes, { n: 1 }, leaseFormat - 1)).toThrow("upgrade this node");
+  expect(() => decodeGeneration(bytes, { n: 1 }, formatOf.leases - 1)).toThrow("upgrade this node");
 });
 
 test("only the process that has the id confirms a recall", () => {

@@ -2,7 +2,8 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
-import { checksumFormat, decodeGeneration, encodeGeneration, newestRecordFormat } from "../../../src/storage/records/generation-codec.ts";
+import { formatOf, newestRecordFormat } from "../../../src/storage/records/formats.ts";
+import { decodeGeneration, encodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { withChecksum } from "../../../src/storage/records/record-checksum.ts";
 import { successor } from "../../../src/storage/records/successor.ts";
@@ -26,7 +27,7 @@ function writeLater(store: MemoryObjectStore, base: Generation, added: readonly 
     2,
   );
   const fields = Buffer.concat([bytes, Buffer.from(added)]);
-  const record = format < checksumFormat ? fields : withChecksum(fields);
+  const record = format < formatOf.checksum ? fields : withChecksum(fields);
   store.objects.set(slotKey("p.a", base.n + 1), { bytes: record, lastModifiedMs: 0 });
   return record;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { abortable, type Clock, neverAborted } from "../../../src/base/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
+import { type Generation, newestRecordFormat, type RepositoryStorage } from "../../../src/storage/index.ts";
 import { type MemoryFault, MemoryObjectStore, type StoreOp } from "../../support/storage/memory-object-store.ts";
 import { overtake, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
@@ -29,7 +29,7 @@ function handClock(): Clock & { fire: () => void } {
 }
 
 /** A store whose next requests go wrong as listed, and a storage on it with one repository. */
-async function setUp(logger = silentLogger) {
+async function setUp(logger = silentLogger, sharedRecordFormat = () => newestRecordFormat) {
   const clock = handClock();
   const faults: { op: StoreOp; fault: MemoryFault; land?: () => void }[] = [];
   let always: ((op: StoreOp) => MemoryFault | undefined) | undefined;
@@ -42,7 +42,7 @@ async function setUp(logger = silentLogger) {
       return next.fault;
     },
   });
-  const storage = provenStorage(store, {}, { clock, logger });
+  const storage = provenStorage(store, {}, { clock, logger, sharedRecordFormat });
   const base = await storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
   store.requests.splice(0);
   return { clock, faults, store, storage, base, setAlways: (fn: typeof always) => (always = fn) };
@@ -108,6 +108,22 @@ test("after the timeout a record without changes fills the slot, so that a refus
   expect(after).toMatchObject({ n: 2, packs: [] });
   expect(await refsOf(storage, after)).toEqual([]);
   expect((await push(storage, after, ["main 0 1"])).results).toMatchObject([{ status: "ok" }]);
+});
+
+test("if the record without changes cannot be encoded, the outcome stays unknown", async () => {
+  let count = 0;
+  const { clock, store, storage, base, setAlways } = await setUp(silentLogger, () => {
+    if (count > 0) throw new Error("no format");
+    return newestRecordFormat;
+  });
+  setAlways((op) => {
+    if (op !== "create") return undefined;
+    if (++count === 1) clock.fire();
+    return "late";
+  });
+  expect((await push(storage, base, ["main 0 1"])).results).toMatchObject([{ status: "unknown" }]);
+  store.landLate();
+  expect(await refsOf(storage, await newest(storage))).toHaveLength(1);
 });
 
 test("a push that is found in its slot after the timeout is ok", async () => {

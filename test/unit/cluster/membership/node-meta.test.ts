@@ -28,7 +28,7 @@ test("metadata survives the trip, and names the first 8 bytes of the cluster id"
     state: "ready",
     version: "0.1.0",
     clusterIdPrefix: Buffer.from("0011223344556677", "hex"),
-    recordFormat: 7,
+    recordFormat: 8,
     warmedPercent: 0,
     loadPercent: 0,
   });

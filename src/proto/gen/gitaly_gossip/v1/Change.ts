@@ -2,11 +2,30 @@
 
 import type { Long } from '@grpc/proto-loader';
 
+export interface _gitaly_gossip_v1_Change_Entry {
+  'id'?: (Buffer | Uint8Array | string);
+  'moved'?: (Buffer | Uint8Array | string);
+}
+
+export interface _gitaly_gossip_v1_Change_Entry__Output {
+  'id': (Buffer);
+  'moved': (Buffer);
+}
+
+export interface _gitaly_gossip_v1_Change_Outbox {
+  'entries'?: (_gitaly_gossip_v1_Change_Entry)[];
+}
+
+export interface _gitaly_gossip_v1_Change_Outbox__Output {
+  'entries': (_gitaly_gossip_v1_Change_Entry__Output)[];
+}
+
 export interface Change {
   'txid'?: (string);
   'kind'?: (string);
   'actor'?: (string);
   'lastDrop'?: (number | string | Long);
+  'outbox'?: (_gitaly_gossip_v1_Change_Outbox | null);
   '_lastDrop'?: "lastDrop";
 }
 
@@ -15,5 +34,6 @@ export interface Change__Output {
   'kind': (string);
   'actor': (string);
   'lastDrop'?: (string);
+  'outbox': (_gitaly_gossip_v1_Change_Outbox__Output | null);
   '_lastDrop'?: "lastDrop";
 }

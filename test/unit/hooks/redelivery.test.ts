@@ -1,0 +1,99 @@
+import { mkdirSync, readdirSync } from "node:fs";
+import { expect, test } from "vitest";
+import { neverAborted, unknownCaller } from "../../../src/base/index.ts";
+import { type AppliedCommands, Hooks, type Outbox, type OutboxEntry, PushHooks } from "../../../src/hooks/index.ts";
+import { silentLogger } from "../../../src/observability/index.ts";
+import { DiskOutbox } from "../../../src/repository/standalone/disk-outbox.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+
+const repository = { storageName: "default", relativePath: "a.git" };
+const creation = (name: string) => ({ ref: `refs/heads/${name}`, oldOid: "0".repeat(40), newOid: "1".repeat(40) });
+const [a, b] = [creation("a"), creation("b")];
+
+/** One process with a webhook. */
+function nodeOn(outbox: Outbox, respond = async () => 200) {
+  const clock = new SimClock();
+  const shared = { clock, random: simRandom(1), logger: silentLogger };
+  const notified: string[][] = [];
+  const post = async (_url: string, body: string) => {
+    notified.push([a, b].map(({ ref }) => ref).filter((ref) => body.includes(ref)));
+    return { status: await respond(), body: "" };
+  };
+  const webhooks = { urls: { "post-receive": "http://webhook.test" }, secret: undefined };
+  const hooks = new Hooks({ webhooks }, { ...shared, git: { runHook: () => expect.unreachable() }, post });
+  const repositories = {
+    node: "n1",
+    outbox,
+    hooksDirs: async () => [],
+    showObjects: () => undefined,
+    withDirectories: () => () => expect.unreachable(),
+  };
+  const pushHooks = new PushHooks({ ...shared, hooks, repositories });
+  const enqueue = async () => {
+    const push = await pushHooks.begin({ repository, caller: unknownCaller, base: 1, symbolicRefs: new Map() }, () => {});
+    const enqueued = await push?.enqueue({ commands: [a, b] }, neverAborted);
+    await enqueued?.written;
+    return enqueued;
+  };
+  return { clock, notified, pushHooks, enqueue };
+}
+
+function memoryOutbox(appliedCommands: (entry: OutboxEntry) => AppliedCommands) {
+  const entries = new Map<string, OutboxEntry>();
+  const outbox: Outbox = {
+    put: async (entry) => void entries.set(entry.id, entry),
+    remove: async ({ id }) => void entries.delete(id),
+    appliedCommands: async (entry) => appliedCommands(entry),
+    async *pending() {
+      for (const id of entries.keys()) yield { id, read: async () => entries.get(id) };
+    },
+  };
+  return { outbox, entries };
+}
+
+test("the entry of a long upload is renewed, and is not delivered meanwhile", async () => {
+  const { outbox, entries } = memoryOutbox(() => ({ commands: [a] }));
+  const { clock, pushHooks, enqueue, notified } = nodeOn(outbox);
+  await enqueue();
+  await clock.advance(2 * 3_600_000);
+  await pushHooks.task.runOnce();
+  expect([...entries.values()]).toMatchObject([{ writtenAtMs: clock.now(), moved: false }]);
+  expect(notified).toEqual([]);
+});
+
+test("an entry stays until its push is decided, and is no backlog meanwhile", async () => {
+  let newest = 1;
+  const { outbox, entries } = memoryOutbox(({ base }) => {
+    return newest === 3 ? { commands: [b] } : { commands: base < newest ? [a] : [], openAfter: newest };
+  });
+  const { pushHooks, enqueue, notified } = nodeOn(outbox);
+  await (await enqueue())?.postReceive(undefined);
+  for (newest of [1, 2, 2]) await pushHooks.task.runOnce();
+  expect([notified, entries.size, pushHooks.backlog.checks]).toEqual([[[a.ref]], 1, []]);
+  newest = 3;
+  await pushHooks.task.runOnce();
+  expect([notified, entries.size]).toEqual([[[a.ref], [b.ref]], 0]);
+});
+
+test("after a crash in post-receive, a standalone node notifies the refs that the push moved, whatever they are now", async () => {
+  await using dir = await tempDir();
+  const outboxDir = `${dir.path}/outbox`;
+  mkdirSync(outboxDir);
+  // Another push has created a, and b was deleted again.
+  const now = { objectFormat: "sha1", refs: new Map([[a.ref, { oid: a.newOid }]]) };
+  const open = () => new DiskOutbox({ storages: [{ name: "default", outboxDir }], readRefs: async () => now } as never);
+  const called = deferred();
+  const crashed = nodeOn(open(), () => new Promise(() => called.resolve()));
+  await (await crashed.enqueue())?.postReceive([
+    { ref: a.ref, status: "rejected", problem: "exists", reason: "" },
+    { ref: b.ref, status: "ok" },
+  ]);
+  await called.promise;
+  const next = nodeOn(open());
+  await next.pushHooks.task.runOnce();
+  expect(next.notified).toEqual([[b.ref]]);
+  expect(readdirSync(outboxDir)).toEqual([]);
+});
