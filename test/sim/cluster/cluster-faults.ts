@@ -1,3 +1,4 @@
+import { neverAborted } from "../../../src/base/index.ts";
 import { churnFaults, cutFaults, type Fault, faultsWithoutJumps, pauseFaults, plainFaults } from "../faults.ts";
 import type { ClusterWorld } from "./cluster-world.ts";
 
@@ -6,16 +7,48 @@ function drainOf(cluster: ClusterWorld): Fault {
   return async function drain(world) {
     const [slot] = world.take(1);
     if (!slot) return;
-    const { membership, leases, process } = cluster.nodeOf(slot.node);
-    process.clock.whenRunning(() => {
-      membership.setState("draining");
-      void leases.release();
-    });
+    const node = cluster.nodeOf(slot.node);
+    node.process.clock.whenRunning(() => node.drain());
     await world.pause(3000, 1000);
     await world.cluster.leaving(slot.node);
     await world.cluster.crash(slot.node);
     await world.pause(10_000);
     await world.fill(slot, "same");
+  };
+}
+
+const deliveryDeadlineMs = 15_000;
+
+/** Nodes go for good, one event at a time. The hooks must be notified of their pushes in time. */
+function departureOf(whole: ClusterWorld): Fault {
+  const { log, receiver, scene } = whole;
+  let isRunning = false;
+  return async function departure(world) {
+    if (isRunning) return;
+    isRunning = true;
+    const { cluster, random } = world;
+    const kind = (["one is killed", "one is drained", "all are replaced"] as const)[random.int(3)];
+    scene.coverage.add(`departure: ${kind}`);
+    const slots = world.take(kind === "all are replaced" ? world.slots.length : 1);
+    const nodes = slots.map(({ node }) => node);
+    for (const node of kind === "one is drained" ? nodes : []) {
+      // It leaves failed deliveries behind.
+      receiver.refused.add(node.name);
+      await cluster.clock.sleep(2000, neverAborted);
+      whole.nodeOf(node).drain();
+      await cluster.clock.sleep(1000, neverAborted);
+      await cluster.leaving(node);
+    }
+    await Promise.all(nodes.map((node) => cluster.crash(node)));
+    // The new nodes have never heard of the old ones.
+    if (kind === "all are replaced") for (const slot of slots) await world.fill(slot, "renamed");
+    await cluster.clock.sleep(deliveryDeadlineMs, neverAborted);
+    log.checkNotified(
+      `within ${deliveryDeadlineMs} ms after ${kind}`,
+      nodes.map(({ name }) => name),
+    );
+    for (const slot of slots) if (!slot.node.running) await world.fill(slot, "renamed");
+    isRunning = false;
   };
 }
 
@@ -49,6 +82,7 @@ const clockStep: Fault = async (world) => {
 /** The faults of a history. One that is listed twice is twice as frequent. */
 export function faultsOf(cluster: ClusterWorld): readonly Fault[] {
   const { faults, breaksClocks = false } = cluster.plan;
+  if (faults === "departures") return [departureOf(cluster)];
   const churn = [...churnFaults.filter((fault) => plainFaults.includes(fault)), drainOf(cluster)];
   const suspensions = [suspension(breaksClocks), suspension(breaksClocks)];
   if (faults === "churn") return churn;

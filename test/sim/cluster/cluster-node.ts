@@ -5,6 +5,7 @@ import {
   livenessOf,
   Membership,
   MemberViews,
+  onOwnersChange,
   writableRecordFormat,
 } from "../../../src/cluster/index.ts";
 import type { SendRecall } from "../../../src/cluster/leases/lease-peers.ts";
@@ -17,14 +18,7 @@ import { silentLogger as logger, noMetrics as metrics } from "../../../src/obser
 import type { NodeMeta, NodeMeta__Output } from "../../../src/proto/gen/gitaly_gossip/v1/NodeMeta.ts";
 import { messageCodec } from "../../../src/proto/index.ts";
 import { type Decision, decide, ownersOf } from "../../../src/routing/index.ts";
-import {
-  changeMarkFormat,
-  leaseFormat,
-  newestRecordFormat,
-  ReadLeases,
-  type RepositoryStorage,
-  SweepMarks,
-} from "../../../src/storage/index.ts";
+import { formatOf, newestRecordFormat, ReadLeases, type RepositoryStorage, SweepMarks } from "../../../src/storage/index.ts";
 import { provenStorage, withChangeMarks } from "../../support/storage/scratch-storage.ts";
 import { Client } from "../storage/client.ts";
 import { hourMs, type Scene } from "../storage/scene.ts";
@@ -32,7 +26,9 @@ import { SimStore } from "../storage/sim-store.ts";
 import type { GossipProcess } from "./clock-timeline.ts";
 import type { ClusterPlan } from "./cluster-plan.ts";
 import type { IndexedObjects } from "./indexed-objects.ts";
-import { type HookReceiver, publishThroughHooks } from "./sim-hooks.ts";
+import type { PushLog } from "./push-log.ts";
+import { Pusher } from "./pusher.ts";
+import type { HookReceiver } from "./sim-hooks.ts";
 import { SimHousekeeping } from "./sim-housekeeping.ts";
 
 export interface ClusterNodeDeps {
@@ -41,12 +37,13 @@ export interface ClusterNodeDeps {
   readonly process: GossipProcess;
   readonly member: LocalMember;
   readonly random: Random;
+  readonly log: PushLog;
   readonly receiver: HookReceiver;
   readonly sendRecall: SendRecall;
 }
 
 const storageName = "default";
-const oldFormat = leaseFormat - 1;
+const oldFormat = formatOf.leases - 1;
 const metaCodec = messageCodec<NodeMeta, NodeMeta__Output>("gitaly_gossip.v1.NodeMeta");
 
 /** The release before read leases knows nothing of holders. */
@@ -54,7 +51,7 @@ class NoRecalls extends ReadLeases {
   override async clearHolders(): Promise<void> {}
 }
 
-/** One process with the real membership, routing, storage, leases, maintenance and hook delivery. Git and gRPC are left out. */
+/** One process with the real membership, routing, storage, leases, maintenance, write path and hooks. Git and the cache are fakes. */
 export class ClusterNode {
   readonly process: GossipProcess;
   readonly isOld: boolean;
@@ -65,9 +62,12 @@ export class ClusterNode {
   readonly hooks: PushHooks;
   /** Runs operations on this node, and checks their results. */
   readonly client: Client;
+  readonly pusher: Pusher;
+  /** A real node finishes its calls before it leaves. Only histories with a deadline for notifications respect this. */
+  acceptsWrites = true;
 
   constructor(plan: ClusterPlan, isOld: boolean, deps: ClusterNodeDeps) {
-    const { scene, process, random, receiver, sendRecall } = deps;
+    const { scene, process, random, log, receiver, sendRecall } = deps;
     const { clock, name } = process;
     const parts = { clock, random, logger, metrics };
     this.process = process;
@@ -108,12 +108,13 @@ export class ClusterNode {
 
     const cluster = { self: name, nodes: () => livenessOf(views.current), isMine: (path: string) => this.#rankOf(path) === 0 };
     this.hooks = receiver.hooksOf({ ...parts, storage, store, cluster });
+    onOwnersChange(views, () => this.hooks.task.wake());
     void this.hooks.task.run(scene.signal);
 
     const housekeeping = new SimHousekeeping(scene, storage);
     void new Compactor({ maxRunning: 1 }, { ...parts, housekeeping, rankOf: (path) => this.#rankOf(path), isBusy: () => false });
     const isMine = (poolId: string) => views.current.ring.owners(poolId, 1)[0]?.name === name;
-    const areMarksComplete = () => !isOld && this.membership.recordFormat >= changeMarkFormat;
+    const areMarksComplete = () => !isOld && this.membership.recordFormat >= formatOf.changeMarks;
     const sweeping = { ...parts, storage, marks: new SweepMarks({ ...parts, store }), isMine, areMarksComplete };
     if (plan.gcIntervalMs) {
       const garbage = new GarbageSweep({ intervalMs: plan.gcIntervalMs, fullPassIntervalMs: hourMs }, sweeping);
@@ -121,13 +122,19 @@ export class ClusterNode {
     }
 
     const publish = storage.publish.bind(storage);
-    storage.publish = async (request, signal) => {
-      const published = await publishThroughHooks(request, { hooks: this.hooks, storage: { publish } }, signal);
-      housekeeping.used(published.generation);
-      return published;
+    storage.publish = (request, signal) => {
+      if (plan.oldShare > 0 || sharedRecordFormat() < formatOf.outbox) log.allowInference(request.path);
+      return log.publish(request, (named) => publish(named, signal));
     };
     this.client = new Client(scene, { process, storage }, 0);
+    this.pusher = new Pusher(this.client, { ...parts, log, pushHooks: this.hooks, onCommitted: (used) => housekeeping.used(used) });
     this.membership.setState("ready");
+  }
+
+  drain(): void {
+    this.acceptsWrites = false;
+    this.membership.setState("draining");
+    void this.leases.release();
   }
 
   /** Where this node sends a call. */

@@ -11,7 +11,7 @@ export interface ClusterPlan extends Plan {
   readonly deedPauseMs: number;
   readonly faultPauseMs: number;
   /** Which faults there are besides those of the store. */
-  readonly faults: "all" | "leases" | "churn";
+  readonly faults: "all" | "leases" | "churn" | "departures";
   /** The share of processes that run the release before read leases. */
   readonly oldShare: number;
   /** How many repositories a node serves under its lease. */
@@ -27,6 +27,16 @@ const themes: Readonly<Record<string, Partial<ClusterPlan>>> = {
   evictions: { faults: "leases", maxGrants: 1, paths: ["a", "b"], replicas: 3, deedPauseMs: 150, delay: 0.2, faultPauseMs: 20_000 },
   "broken clocks": { faults: "leases", breaksClocks: true, faultPauseMs: 4000 },
   upgrades: { oldShare: 0.3, faults: "churn", faultPauseMs: 5000 },
+  // Nothing else fails, so that notifications have a deadline.
+  departures: {
+    faults: "departures",
+    faultPauseMs: 1500,
+    failure: 0,
+    delay: 0,
+    readPauseMs: 1000,
+    deedPauseMs: 700,
+    gcIntervalMs: undefined,
+  },
   everything: {
     paths: ["a", "b", "c"],
     weights: { ...busy, prune: 1, fork: 2, remove: 1, create: 2, restore: 1, "set expiry": 1, collect: 1 },

@@ -1,7 +1,7 @@
 import { abortable, CodedError, type Random } from "../../../src/base/index.ts";
 import type { LocalMember } from "../../../src/gossip/index.ts";
 import type { MemberInfo } from "../../../src/routing/index.ts";
-import type { Recall } from "../../../src/storage/index.ts";
+import { outboxPrefix, type Recall } from "../../../src/storage/index.ts";
 import { simRandom } from "../../support/base/sim-random.ts";
 import { bounds } from "../bounds.ts";
 import { gossipPort, SimCluster, type SimNode } from "../sim-cluster.ts";
@@ -12,6 +12,7 @@ import { ClockTimeline, GossipProcess } from "./clock-timeline.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import type { ClusterPlan } from "./cluster-plan.ts";
 import { IndexedObjects } from "./indexed-objects.ts";
+import { PushLog } from "./push-log.ts";
 import { HookReceiver } from "./sim-hooks.ts";
 
 /** Whole nodes on the network and the clock of the gossip simulator, over the store of the storage simulator. */
@@ -20,8 +21,9 @@ export class ClusterWorld {
   readonly random: Random;
   readonly gossip: SimCluster;
   readonly scene: Scene;
+  readonly log: PushLog;
+  readonly receiver: HookReceiver;
   readonly #objects = new IndexedObjects();
-  readonly #receiver: HookReceiver;
   /** Every process so far, including those that have ended. */
   readonly #nodes = new Map<SimNode, ClusterNode>();
   #oldShare = 0;
@@ -33,7 +35,8 @@ export class ClusterWorld {
     this.scene = new Scene(plan, { random, schedule: new ClockTimeline(this.gossip.clock, random), objects: this.#objects }, traced);
     // An old node refuses the records that name holders.
     if (plan.oldShare > 0) this.scene.commonCodes.push("failed_precondition");
-    this.#receiver = new HookReceiver(this.scene);
+    this.log = new PushLog(this.scene);
+    this.receiver = new HookReceiver(this.scene, this.log, plan.faults === "departures" ? 0 : 0.1);
   }
 
   /** The running processes. */
@@ -63,21 +66,29 @@ export class ClusterWorld {
   async finish(faults: World): Promise<void> {
     const { gossip, scene } = this;
     this.#oldShare = 0;
-    this.#receiver.failure = 0;
+    this.receiver.failure = 0;
     Object.assign(scene.faults, { failure: 0, delay: 0, silence: false });
     await faults.endFaults();
     for (const slot of faults.slots) if (this.nodeOf(slot.node).isOld) await gossip.clock.until(faults.fill(slot, "same"));
     await this.#converge();
     // Requests that got no response time out, and late writes land.
     await gossip.run(35_000);
-    // The entries of forgotten nodes are taken over after an hour.
-    for (const { process } of this.nodes) process.clock.setFaults({ wallOffsetMs: 2 * hourMs });
-    for (const { hooks } of this.nodes) await gossip.clock.until(hooks.deliverPending(scene.signal));
+    // That is later than every retry, whatever the clocks read.
+    await this.#deliverAt(hourMs / 2);
+    const late = this.log.firstUnnotified();
+    await this.#deliverAt(2 * hourMs);
+    this.log.check();
+    if (late) scene.ledger.break(`${late} for half an hour`);
+    for (const key of this.#objects.candidates(outboxPrefix).keys()) scene.ledger.break(`${key} stays in the outbox`);
     checkResponses(scene);
-    this.#receiver.check();
     for (const { leases } of this.#nodes.values()) {
       for (const [name, count] of Object.entries(leases.counters.counts)) scene.coverage.add(`leases: ${name}`, count);
     }
+  }
+
+  async #deliverAt(wallOffsetMs: number): Promise<void> {
+    for (const { process } of this.nodes) process.clock.setFaults({ wallOffsetMs });
+    for (const { hooks } of this.nodes) await this.gossip.clock.until(hooks.task.runOnce());
   }
 
   async #converge(): Promise<void> {
@@ -89,7 +100,13 @@ export class ClusterWorld {
     const isOld = this.random.float() < this.#oldShare;
     if (isOld) this.scene.coverage.add("event: an old version starts");
     this.scene.trace(() => `${node.name} starts${isOld ? " in the old version" : ""}`);
-    const deps = { scene: this.scene, objects: this.#objects, receiver: this.#receiver, random: simRandom(this.random.int(2 ** 31)) };
+    const deps = {
+      scene: this.scene,
+      objects: this.#objects,
+      log: this.log,
+      receiver: this.receiver,
+      random: simRandom(this.random.int(2 ** 31)),
+    };
     const sendRecall = (to: MemberInfo, recall: Recall, signal: AbortSignal) => abortable(this.#recall(process, to, recall), signal);
     this.#nodes.set(node, new ClusterNode(this.plan, isOld, { ...deps, process, member, sendRecall }));
   }

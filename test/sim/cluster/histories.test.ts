@@ -9,12 +9,17 @@ import { runAtScale } from "./run-at-scale.ts";
 const timeout = sized({ ci: 900_000, soak: 3_600_000 });
 
 test.each(clusterThemes)("no history of a cluster has a stale read, a lost push or a lost hook (%s)", { timeout }, async (theme) => {
-  const count = sized({ ci: 4, soak: 100 });
+  const count = sized({ ci: 3, soak: 100 });
   const { ran, counts, failure } = await runHistoryJob({ simulator: "cluster", seed: testSeed(), count, theme });
   expect(failure).toBeUndefined();
   expect(ran).toBe(count);
   const seen = new Map(counts);
   for (const event of ["leases: hits", "update ok", "hook: notified"]) expect.soft(seen.get(event), event).toBeGreaterThan(0);
+});
+
+test("both kinds of batch form", { timeout }, async () => {
+  const seen = await runHistory({ simulator: "cluster", seed: 1, theme: "departures" });
+  for (const event of ["batch: unchecked", "batch: after pre-receive"]) expect.soft(seen.get(event), event).toBeGreaterThan(0);
 });
 
 test("a seed replays exactly", { timeout }, async () => {

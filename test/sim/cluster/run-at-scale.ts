@@ -1,5 +1,6 @@
 import { firstGeneration } from "../../../src/storage/records/first-generation.ts";
-import { encodeGeneration, newestRecordFormat } from "../../../src/storage/records/generation-codec.ts";
+import { newestRecordFormat } from "../../../src/storage/records/formats.ts";
+import { encodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { encodeRepositoryPath, slotKey } from "../../../src/storage/records/keys.ts";
 import { simRandom } from "../../support/base/sim-random.ts";
 import type { Scene } from "../storage/scene.ts";

@@ -1,12 +1,13 @@
-import { type Clock, type Random, unknownCaller } from "../../../src/base/index.ts";
+import type { Clock, Random } from "../../../src/base/index.ts";
+import type { Inspector, Listener } from "../../../src/hooks/hooked-push.ts";
 import { type Hooks, RepositoryHooks } from "../../../src/hooks/hooks.ts";
 import { PushHooks } from "../../../src/hooks/index.ts";
 import type { ObjectStore } from "../../../src/objectstore/index.ts";
 import { silentLogger as logger } from "../../../src/observability/index.ts";
 import { type OutboxCluster, StoredOutbox } from "../../../src/repository/clustered/stored-outbox.ts";
-import type { PublishRequest, PublishResult, RepositoryStorage } from "../../../src/storage/index.ts";
-import { unreportedMovers } from "../storage/push-book.ts";
+import type { RepositoryStorage } from "../../../src/storage/index.ts";
 import type { Scene } from "../storage/scene.ts";
+import type { PushLog } from "./push-log.ts";
 
 export interface SimHooksDeps {
   readonly storage: RepositoryStorage;
@@ -16,29 +17,41 @@ export interface SimHooksDeps {
   readonly random: Random;
 }
 
-/** A receiver of post-receive notifications outside the cluster, which is down at times. */
+/** The hooks outside the cluster: a receiver of post-receive notifications, which is down at times, and a pre-receive hook. */
 export class HookReceiver {
   /** The share of notifications that fail. */
-  failure = 0.1;
+  failure: number;
+  /** The names of the nodes that cannot reach it. */
+  readonly refused = new Set<string>();
   readonly #scene: Scene;
-  readonly #heard = new Set<string>();
+  readonly #log: PushLog;
 
-  constructor(scene: Scene) {
+  constructor(scene: Scene, log: PushLog, failure: number) {
     this.#scene = scene;
+    this.#log = log;
+    this.failure = failure;
   }
 
-  /** The real hook delivery of one node, with this receiver as its only listener. */
+  /** The real hooks of one node. Half of its pushes find a pre-receive hook, so that both kinds of batch form. */
   hooksOf(deps: SimHooksDeps): PushHooks {
     const { clock, random, cluster } = deps;
-    const notify = async ({ caller }: { readonly caller: { readonly user: string } }) => {
-      await clock.sleep(20, this.#scene.signal);
-      if (random.float() < this.failure) return false;
-      this.#heard.add(caller.user);
-      this.#scene.coverage.add("hook: notified");
+    const pause = (rareMs: number) => clock.sleep(random.int(3) === 0 ? random.int(rareMs) : 20, this.#scene.signal);
+    const notify: Listener["notify"] = async (push) => {
+      await pause(2000);
+      if (random.float() < this.failure || this.refused.has(cluster.self)) return false;
+      this.#log.notified(push);
       return true;
     };
-    const hookDeps = { clock, logger, inspectors: [], listeners: [{ name: "receiver", notify }] };
-    const own = new RepositoryHooks({ timeoutMs: 5000, maxOutputBytes: 0 } as never, hookDeps as never);
+    const ask: Inspector["ask"] = async (push) => {
+      this.#log.inspected(push);
+      await pause(300);
+      return random.int(20) === 0 ? { by: "hook", reason: "declined", message: "" } : undefined;
+    };
+    const of = async () => {
+      const inspectors = random.int(2) === 0 ? [{ moment: "pre-receive", ask }] : [];
+      const hookDeps = { clock, logger, inspectors, listeners: [{ name: "receiver", notify }] };
+      return new RepositoryHooks({ timeoutMs: 5000, maxOutputBytes: 0 } as never, hookDeps as never);
+    };
     const repositories = {
       node: cluster.self,
       outbox: new StoredOutbox({ ...deps, logger }),
@@ -46,37 +59,6 @@ export class HookReceiver {
       withDirectories: () => () => Promise.reject(new Error("the receiver reads no repository")),
       showObjects: () => undefined,
     };
-    return new PushHooks({ hooks: { of: async () => own } as unknown as Hooks, repositories, clock, random, logger });
-  }
-
-  /** Every push that has moved a ref must have reached the receiver, whatever its client was told. */
-  check(): void {
-    const { ledger, pushes } = this.#scene;
-    for (const [path, chain] of ledger.chains) {
-      for (const [at, entry] of chain.entries()) {
-        if (entry.generation.change?.kind !== "push") continue;
-        const missed = unreportedMovers(chain[at - 1]?.refs ?? new Map(), entry, pushes, this.#heard).map(({ actor }) => actor);
-        if (missed.length > 0) ledger.break(`${path}: the hooks were not notified of ${missed.join(" or ")} in generation ${at + 1}`);
-      }
-    }
-  }
-}
-
-/** Publishes a push as a node with hooks does. */
-export async function publishThroughHooks(
-  request: PublishRequest,
-  { hooks, storage }: { readonly hooks: PushHooks; readonly storage: Pick<RepositoryStorage, "publish"> },
-  signal: AbortSignal,
-): Promise<PublishResult> {
-  const { path: relativePath, base, actor = "", updates } = request;
-  const from = { repository: { storageName: "default", relativePath }, caller: { ...unknownCaller, user: actor } };
-  const inspection = await hooks.begin({ ...from, base: base.n, symbolicRefs: base.symbolicRefs }, () => {});
-  const outbox = await inspection?.enqueue({ commands: updates }, signal);
-  let published: PublishResult | undefined;
-  try {
-    published = await storage.publish({ ...request, prerequisite: outbox?.written }, signal);
-    return published;
-  } finally {
-    await outbox?.postReceive(published?.results);
+    return new PushHooks({ hooks: { of } as unknown as Hooks, repositories, clock, random, logger });
   }
 }

@@ -20,9 +20,11 @@ export class Workload implements Disposable {
       Array.from({ length: weight }, () => deed),
     );
     this.#repeat(plan.readPauseMs, "read", (node, path) => this.#read(node, path));
-    this.#repeat(plan.deedPauseMs, "write", ({ client }, path) =>
-      client.do(this.#deeds[world.random.int(this.#deeds.length)] as Deed, path),
-    );
+    this.#repeat(plan.deedPauseMs, "write", async ({ client, pusher, acceptsWrites }, path) => {
+      if (!acceptsWrites && plan.faults === "departures") return;
+      const deed = this.#deeds[world.random.int(this.#deeds.length)] as Deed;
+      await (deed === "push" ? pusher.push(path) : client.do(deed, path));
+    });
   }
 
   [Symbol.dispose](): void {

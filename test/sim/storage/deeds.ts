@@ -174,7 +174,9 @@ async function read(client: Client, path: string): Promise<void> {
   };
   await check("read-refs", async () => {
     const { refs: table } = await node.storage.refTable(generation, client.signal());
-    const refs = new Map([...table.withPrefix("")].map(({ name, oid }) => [name, oid]));
+    const refs = new Map(
+      [...table.withPrefix("")].filter(({ name }) => !generation.symbolicRefs.has(name)).map(({ name, oid }) => [name, oid]),
+    );
     if ([...refs].join() !== [...entry.refs].sort(([a], [b]) => (a < b ? -1 : 1)).join())
       ledger.break(`${path}: wrong refs in ${generation.n}`);
   });

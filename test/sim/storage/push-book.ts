@@ -62,22 +62,6 @@ export function contradictionIn(chain: readonly Entry[], pushes: readonly Push[]
   return unjustified(chain, pushes);
 }
 
-/**
- * The pushes of a generation that `reported` lacks, if one of them moved a ref: it was acknowledged, or the reported ones do not explain
- * the change. Which of several pushes without a response moved it may be unknown.
- */
-export function unreportedMovers(
-  before: Refs,
-  entry: Pick<Entry, "generation" | "refs">,
-  pushes: readonly Push[],
-  reported: ReadonlySet<string>,
-): Push[] {
-  const shares = namedBy(entry.generation, pushes).map((push) => shareOf(push, entry.generation));
-  const [known, others] = [shares.filter(({ push }) => reported.has(push.actor)), shares.filter(({ push }) => !reported.has(push.actor))];
-  const hasMover = others.some(({ sure }) => sure.length > 0) || !isExplained(before, entry.refs, known);
-  return hasMover ? others.map(({ push }) => push) : [];
-}
-
 /** Whether a generation may be one of pushes. Records of the older format do not say what they are. */
 function isPush({ change, repoId, state }: Generation, before: Generation | undefined): boolean {
   return change ? change.kind === "push" : state === "live" && before?.repoId === repoId;

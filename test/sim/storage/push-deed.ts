@@ -55,7 +55,8 @@ export async function push(client: Client, path: string): Promise<void> {
   if (atomic && new Set(results.map(({ status }) => status)).size > 1) ledger.break(`${entry.actor} is atomic and was made in part`);
 }
 
-function chooseUpdates({ world }: Client, base: Generation): { updates: readonly Wish[]; fresh: Objects } {
+/** Random updates of the refs of `base`, and the objects that they bring. */
+export function chooseUpdates({ world }: Client, base: Generation): { updates: readonly Wish[]; fresh: Objects } {
   const { random, plan, ledger } = world;
   const entry = ledger.entry(base);
   const fresh = new Map<number, readonly number[]>();

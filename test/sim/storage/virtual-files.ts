@@ -23,10 +23,17 @@ export class VirtualFiles {
   }
 
   /** Writes a new file and returns its path. */
-  write(text: string): string {
-    const path = this.newPath();
+  write(text: string, path = this.newPath()): string {
     this.#files.set(path, Buffer.from(text, "latin1"));
     return path;
+  }
+
+  below(dir: string): string[] {
+    return [...this.#files.keys()].filter((path) => path.startsWith(`${dir}/`));
+  }
+
+  removeBelow(dir: string): void {
+    for (const path of this.below(dir)) this.#files.delete(path);
   }
 
   read(path: string): Uint8Array {
@@ -43,13 +50,16 @@ function install(): void {
   if (installed) return;
   installed = true;
   const { createReadStream } = fs;
-  const { open, readFile, stat, unlink } = files;
+  const { access, link, mkdir, open, readFile, stat, unlink } = files;
   const isVirtual = (path: unknown): path is string => typeof path === "string" && path.startsWith(root);
   Object.assign(fs, {
     createReadStream: (path: string, ...rest: never[]) =>
       isVirtual(path) ? [mounted.get(path) ?? new Uint8Array()] : createReadStream(path, ...rest),
   });
   Object.assign(files, {
+    access: async (path: string, ...rest: never[]) => (isVirtual(path) ? void contentOf(path) : await access(path, ...rest)),
+    link: async (from: string, to: string) => (isVirtual(from) ? void mounted.set(to, contentOf(from)) : await link(from, to)),
+    mkdir: async (path: string, ...rest: never[]) => (isVirtual(path) ? undefined : await mkdir(path, ...rest)),
     open: async (path: string, ...rest: never[]) => (isVirtual(path) ? openVirtual(path) : await open(path, ...rest)),
     readFile: async (path: string, ...rest: never[]) =>
       isVirtual(path) ? (mounted.get(path) ?? new Uint8Array()) : await readFile(path, ...rest),
@@ -59,6 +69,12 @@ function install(): void {
   });
   // Named imports of these modules see the change too.
   syncBuiltinESMExports();
+}
+
+function contentOf(path: string): Uint8Array {
+  const bytes = mounted.get(path);
+  if (!bytes) throw Object.assign(new Error(`no file ${path}`), { code: "ENOENT" });
+  return bytes;
 }
 
 /** The part of a file handle that a download needs. */
