@@ -85,7 +85,9 @@ export function generateSequence(seed: number): Step[] {
   // A fork depends on everything that came before.
   add(dice.pick(used), ["fork", "last.git", ""]);
   // Their branches keep much history reachable, so some sequences have no concurrent writers.
-  return seed % 3 === 0 ? steps : steps.flatMap((step) => (step[2] === "push" && dice.oneIn(2) ? [step, crowdAfter(step, dice)] : [step]));
+  return seed % 3 === 0
+    ? steps
+    : steps.flatMap((step) => (["push", "apiCommit"].includes(step[2]) && dice.oneIn(2) ? [step, crowdAfter(step, dice)] : [step]));
 }
 
 function crowdAfter([node, path]: Step, dice: Dice): Step {
