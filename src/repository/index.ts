@@ -2,13 +2,13 @@ export { HooksRefused } from "../hooks/index.ts";
 export { AuditedRepositories } from "./audited-repositories.ts";
 export { createFromBundle, fetchBundle } from "./bundles.ts";
 export { createRepositorySource } from "./clustered/catalog-entry.ts";
-export { ClusteredHousekeeping } from "./clustered/clustered-housekeeping.ts";
 export {
   ClusteredRepositories,
   type ClusteredRepositoriesDeps,
 } from "./clustered/clustered-repositories.ts";
-export { SharedFetches, type SharedFetchesOptions } from "./clustered/fetches/shared-fetches.ts";
+export { ClusteredHousekeeping } from "./clustered/compaction/clustered-housekeeping.ts";
 export { LinkedPacks } from "./clustered/linked-packs.ts";
+export { SharedFetches, type SharedFetchesOptions } from "./clustered/read/fetches/shared-fetches.ts";
 export { findRecentlyUsed, type IsWanted, type RecentlyUsedDeps } from "./clustered/recently-used.ts";
 export { type CopyHolder, recordsLostToStore } from "./clustered/repair/copy-holders.ts";
 export { type HookFile, maxHookBytes, maxHookFiles } from "./custom-hooks/custom-hooks.ts";

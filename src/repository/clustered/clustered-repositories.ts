@@ -35,27 +35,27 @@ import type {
   StorageStatus,
 } from "../repositories.ts";
 import type { RepositoryInfo, RepositoryVersion } from "../repository-version.ts";
-import { acquireLeased, acquireToPush } from "./acquire-to-push.ts";
-import { Attachments } from "./attachments.ts";
+import { Attachments } from "./attachments/attachments.ts";
+import { clusteredHooks } from "./attachments/clustered-hooks.ts";
+import { StoredCustomHooks } from "./attachments/stored-custom-hooks.ts";
+import { storedObjectPools } from "./attachments/stored-object-pools.ts";
+import type { OutboxCluster } from "./attachments/stored-outbox.ts";
 import { catalogEntry } from "./catalog-entry.ts";
-import { ClonesFromStore } from "./clones-from-store.ts";
-import { ClusteredDraft } from "./clustered-draft.ts";
 import { ClusteredGenerations } from "./clustered-generations.ts";
-import { clusteredHooks } from "./clustered-hooks.ts";
-import { ClusteredVersion } from "./clustered-version.ts";
-import { ClusteredWrite, type ClusteredWriteDeps } from "./clustered-write.ts";
-import type { SharedFetches } from "./fetches/shared-fetches.ts";
-import { forkClustered } from "./fork-objects.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { PendingCatalogUpdates } from "./pending-catalog-updates.ts";
 import type { PurgeDeps } from "./purge/purge-repository.ts";
-import { PushBatcher } from "./push-batcher.ts";
+import { ClonesFromStore } from "./read/clones-from-store.ts";
+import { ClusteredVersion } from "./read/clustered-version.ts";
+import type { SharedFetches } from "./read/fetches/shared-fetches.ts";
+import { type ReadPin, StaleReads } from "./read/stale-reads.ts";
 import type { CopyHolder } from "./repair/copy-holders.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
-import { type ReadPin, StaleReads } from "./stale-reads.ts";
-import { StoredCustomHooks } from "./stored-custom-hooks.ts";
-import { storedObjectPools } from "./stored-object-pools.ts";
-import type { OutboxCluster } from "./stored-outbox.ts";
+import { acquireLeased, acquireToPush } from "./write/acquire-to-push.ts";
+import { ClusteredDraft } from "./write/clustered-draft.ts";
+import { ClusteredWrite, type ClusteredWriteDeps } from "./write/clustered-write.ts";
+import { forkClustered } from "./write/fork-objects.ts";
+import { PushBatcher } from "./write/push-batcher.ts";
 
 export interface ClusteredRepositoriesOptions {
   /** The name of the cluster's only storage. */

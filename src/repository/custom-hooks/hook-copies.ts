@@ -6,7 +6,7 @@ import type { HookDirectories } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { digestOfBytes, type Generation } from "../../storage/index.ts";
 import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
-import type { Attachments } from "../clustered/attachments.ts";
+import type { Attachments } from "../clustered/attachments/attachments.ts";
 import { generationSizeBytes } from "../clustered/catalog-entry.ts";
 import { linkRepository } from "./link-repository.ts";
 import { SharedHookState } from "./shared-hook-state.ts";

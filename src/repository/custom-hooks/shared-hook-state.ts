@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { CodedError } from "../../base/index.ts";
 import { statIfExists } from "../../cache/index.ts";
 import { digestOfBytes, type Generation } from "../../storage/index.ts";
-import type { Attachments } from "../clustered/attachments.ts";
+import type { Attachments } from "../clustered/attachments/attachments.ts";
 
 const maxIndexBytes = 64 * 1024 ** 2;
 const maxPaths = 64;

@@ -6,9 +6,9 @@ import { noSymbolicRefs } from "../../refs/index.ts";
 import type { ConfigReader, RepositoryConfig } from "./config-reader.ts";
 import { FileScan, StampedFile, toPath } from "./file-stamp.ts";
 import { missingParts } from "./is-repository.ts";
-import { RefFiles } from "./ref-files.ts";
-import { noRefs, type RefStore, type StoredRefs } from "./ref-store.ts";
-import { ReftableRefs } from "./reftable-refs.ts";
+import { RefFiles } from "./refs/ref-files.ts";
+import { noRefs, type RefStore, type StoredRefs } from "./refs/ref-store.ts";
+import { ReftableRefs } from "./refs/reftable-refs.ts";
 
 export interface DiskRepositoryDeps {
   readonly git: Git;

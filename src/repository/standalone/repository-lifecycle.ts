@@ -3,10 +3,10 @@ import { dirname, join } from "node:path";
 import { type Clock, CodedError, errnoOf, makeDir, type Random, randomHex, toByteString, undefinedIfNotFound } from "../../base/index.ts";
 import type { CreateOptions } from "../repositories.ts";
 import { bareConfig } from "../repository-layout.ts";
-import { markHeadChosen } from "./head-file.ts";
 import { missingParts } from "./is-repository.ts";
 import { fsyncPath } from "./migrate-pack.ts";
 import type { StorageDirectory } from "./storage-directory.ts";
+import { markHeadChosen } from "./write/head-file.ts";
 
 /** The name prefix of unfinished directories in a storage's temporary directory. */
 export const draftPrefix = "create-";

@@ -39,21 +39,21 @@ import { readFailure, writeFailure } from "./disk-error.ts";
 import { DiskHousekeeping } from "./disk-housekeeping.ts";
 import { diskObjectPools, unlinkMembers } from "./disk-object-pools.ts";
 import { DiskRepository, type DiskView } from "./disk-repository.ts";
-import { forkStandalone } from "./fork.ts";
-import { markHeadChosen, writeHead } from "./head-file.ts";
 import { missingParts } from "./is-repository.ts";
 import { KeyedMutex } from "./keyed-mutex.ts";
 import { listRepositories } from "./list-repositories.ts";
 import { setProtection } from "./protection-config.ts";
-import { finishAtomicPush, recoverRefUpdates } from "./recover.ts";
-import { moveTarget } from "./ref-move.ts";
 import { createRepository, removeRepository, sweepDrafts } from "./repository-lifecycle.ts";
-import { setSymbolicRef } from "./set-symbolic-ref.ts";
-import { StandaloneDraft, type StandaloneDraftOptions } from "./standalone-draft.ts";
 import { standaloneHooks } from "./standalone-hooks.ts";
 import { StandaloneVersion } from "./standalone-version.ts";
-import { StandaloneWrite } from "./standalone-write.ts";
 import { type StandaloneStorage, StorageDirectory } from "./storage-directory.ts";
+import { forkStandalone } from "./write/fork.ts";
+import { markHeadChosen, writeHead } from "./write/head-file.ts";
+import { finishAtomicPush, recoverRefUpdates } from "./write/recover.ts";
+import { moveTarget } from "./write/ref-move.ts";
+import { setSymbolicRef } from "./write/set-symbolic-ref.ts";
+import { StandaloneDraft, type StandaloneDraftOptions } from "./write/standalone-draft.ts";
+import { StandaloneWrite } from "./write/standalone-write.ts";
 
 export interface StandaloneRepositoriesOptions {
   /** At least one. Names differ, and no path lies inside another. */

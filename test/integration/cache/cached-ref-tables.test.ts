@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { createRepositoryCache } from "../../../src/cache/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { forkClustered } from "../../../src/repository/clustered/fork-objects.ts";
+import { forkClustered } from "../../../src/repository/clustered/write/fork-objects.ts";
 import type { Generation } from "../../../src/storage/index.ts";
 import { deferred } from "../../support/base/deferred.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";

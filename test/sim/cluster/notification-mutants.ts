@@ -1,6 +1,6 @@
 import { edit, type Mutant } from "../storage/mutants.ts";
 
-const outbox = "../repository/clustered/stored-outbox.ts";
+const outbox = "../repository/clustered/attachments/stored-outbox.ts";
 const late = /the hooks were not notified of .* within 15000 ms/;
 
 /** The notification of hooks, each time with one of its rules left out. */
@@ -38,6 +38,6 @@ export const notificationMutants: readonly Mutant[] = [
     theme: "departures",
     seed: 1,
     shows: /the hooks were not notified of .*-target/,
-    edits: [edit("../repository/clustered/publish-request.ts", "keepsTargets: outboxes.length > 0", "keepsTargets: false")],
+    edits: [edit("../repository/clustered/write/publish-request.ts", "keepsTargets: outboxes.length > 0", "keepsTargets: false")],
   },
 ];

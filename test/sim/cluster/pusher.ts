@@ -1,9 +1,9 @@
 import { CodedError, sharedAbortController, unknownCaller } from "../../../src/base/index.ts";
 import { joinPacks } from "../../../src/git/push/join-packs.ts";
 import type { RefUpdate } from "../../../src/refs/index.ts";
-import { ClusteredWrite, type ClusteredWriteDeps } from "../../../src/repository/clustered/clustered-write.ts";
 import { LinkedPacks } from "../../../src/repository/clustered/linked-packs.ts";
-import { PushBatcher } from "../../../src/repository/clustered/push-batcher.ts";
+import { ClusteredWrite, type ClusteredWriteDeps } from "../../../src/repository/clustered/write/clustered-write.ts";
+import { PushBatcher } from "../../../src/repository/clustered/write/push-batcher.ts";
 import type { Generation } from "../../../src/storage/index.ts";
 import { TaskTracker } from "../../../src/tasks/index.ts";
 import type { Client } from "../storage/client.ts";

@@ -4,7 +4,7 @@ import { type Hooks, RepositoryHooks } from "../../../src/hooks/hooks.ts";
 import { PushHooks } from "../../../src/hooks/index.ts";
 import type { ObjectStore } from "../../../src/objectstore/index.ts";
 import { silentLogger as logger } from "../../../src/observability/index.ts";
-import { type OutboxCluster, StoredOutbox } from "../../../src/repository/clustered/stored-outbox.ts";
+import { type OutboxCluster, StoredOutbox } from "../../../src/repository/clustered/attachments/stored-outbox.ts";
 import type { RepositoryStorage } from "../../../src/storage/index.ts";
 import type { Scene } from "../storage/scene.ts";
 import type { PushLog } from "./push-log.ts";

@@ -1,5 +1,5 @@
-import type { GraphChecks } from "../../../src/repository/clustered/graph-checks.ts";
-import { storedVersion } from "../../../src/repository/clustered/stored-version.ts";
+import type { GraphChecks } from "../../../src/repository/clustered/compaction/graph-checks.ts";
+import { storedVersion } from "../../../src/repository/clustered/compaction/stored-version.ts";
 import type { RepositoryHousekeeping, StoredVersion } from "../../../src/repository/index.ts";
 import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import type { Scene } from "../storage/scene.ts";

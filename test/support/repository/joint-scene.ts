@@ -8,7 +8,7 @@ import type { CheckedTogether, Git, GitOptions, WholePack } from "../../../src/g
 import { joinPacks, parseWholePack } from "../../../src/git/push/join-packs.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
 import type { LocalPack, ObjectFormat, RefResult } from "../../../src/refs/index.ts";
-import { PushBatcher, type PushBatcherOptions } from "../../../src/repository/clustered/push-batcher.ts";
+import { PushBatcher, type PushBatcherOptions } from "../../../src/repository/clustered/write/push-batcher.ts";
 import { LinkedPacks } from "../../../src/repository/index.ts";
 import type { Origin } from "../../../src/repository/write/write-request.ts";
 import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";

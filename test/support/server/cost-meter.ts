@@ -5,7 +5,7 @@ import { vi } from "vitest";
 import { Mutex, neverAborted } from "../../../src/base/index.ts";
 import { ServerProbe } from "../../../src/db/hosts/server-probe.ts";
 import { FilesystemStore } from "../../../src/objectstore/filesystem/filesystem-store.ts";
-import { PushBatcher } from "../../../src/repository/clustered/push-batcher.ts";
+import { PushBatcher } from "../../../src/repository/clustered/write/push-batcher.ts";
 import { TaskTracker } from "../../../src/tasks/index.ts";
 import { deferred } from "../base/deferred.ts";
 import { MemoryObjectStore } from "../storage/memory-object-store.ts";

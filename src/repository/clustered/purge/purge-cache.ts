@@ -2,7 +2,7 @@ import { CodedError } from "../../../base/index.ts";
 import type { RepositoryCache } from "../../../cache/index.ts";
 import { artifactsOf, type RepositoryStorage } from "../../../storage/index.ts";
 import type { HookCopies } from "../../custom-hooks/hook-copies.ts";
-import type { SharedFetches } from "../fetches/shared-fetches.ts";
+import type { SharedFetches } from "../read/fetches/shared-fetches.ts";
 
 export interface PurgeCacheDeps {
   readonly storage: Pick<RepositoryStorage, "newest" | "purge">;

@@ -2,7 +2,7 @@ import { CodedError } from "../../../base/index.ts";
 import { oidLength } from "../../../refs/index.ts";
 import { type HeldArtifact, parseArtifactName, type RepositoryStorage, type UsedPool } from "../../../storage/index.ts";
 import type { PurgeRequest, PurgeResult } from "../../generations.ts";
-import { ClusteredVersion, type ClusteredVersionDeps } from "../clustered-version.ts";
+import { ClusteredVersion, type ClusteredVersionDeps } from "../read/clustered-version.ts";
 import { IndexSearch } from "./index-search.ts";
 import { type PurgeCacheDeps, purgeCache } from "./purge-cache.ts";
 
