@@ -43,6 +43,8 @@ const roundIntervalMs = 60_000;
 const minRecheckMs = 2000;
 /** The entry of a push that is still uploading is renewed at this age, so that no node takes it for one that will never be committed. */
 const renewAfterMs = 600_000;
+/** A retry that is due this soon does not wait for the next round, which may be a minute away. */
+const backoffSlackMs = 10_000;
 const maxConcurrentEntries = 8;
 const outboxWriteTimeoutMs = 10_000;
 /** After this many failures in one round, the listener is probably down. */
@@ -181,7 +183,7 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
       return "done";
     }
     // The backoff grows, so that the retries do not add up for hooks that are down for long.
-    if (toldAtMs !== undefined && clock.now() - toldAtMs < toldAtMs - writtenAtMs) return "backoff";
+    if (toldAtMs !== undefined && clock.now() - toldAtMs < toldAtMs - writtenAtMs - backoffSlackMs) return "backoff";
     const applied: AppliedCommands = entry.moved ? entry : await outbox.appliedCommands(entry, signal);
     if (applied.openAfter !== undefined) {
       this.task.wake(Math.max(minRecheckMs, Math.abs(clock.now() - writtenAtMs)));

@@ -126,8 +126,8 @@ export class ClusterNode {
       if (plan.oldShare > 0 || sharedRecordFormat() < formatOf.outbox) log.allowInference(request.path);
       return log.publish(request, (named) => publish(named, signal));
     };
-    this.client = new Client(scene, { process, storage }, 0);
-    this.pusher = new Pusher(this.client, { ...parts, log, pushHooks: this.hooks, onCommitted: (used) => housekeeping.used(used) });
+    this.client = new Client(scene, { process, storage }, 0, !plan.disconnects);
+    this.pusher = new Pusher(this.client, plan, { ...parts, log, pushHooks: this.hooks, onCommitted: (used) => housekeeping.used(used) });
     this.membership.setState("ready");
   }
 

@@ -12,6 +12,8 @@ export interface ClusterPlan extends Plan {
   readonly faultPauseMs: number;
   /** Which faults there are besides those of the store. */
   readonly faults: "all" | "leases" | "churn" | "departures";
+  /** Whether clients disconnect. That makes a node read the outbox, which would hide a late takeover. */
+  readonly disconnects: boolean;
   /** The share of processes that run the release before read leases. */
   readonly oldShare: number;
   /** How many repositories a node serves under its lease. */
@@ -30,6 +32,7 @@ const themes: Readonly<Record<string, Partial<ClusterPlan>>> = {
   // Nothing else fails, so that notifications have a deadline.
   departures: {
     faults: "departures",
+    disconnects: false,
     faultPauseMs: 1500,
     failure: 0,
     delay: 0,
@@ -55,7 +58,7 @@ export function chooseClusterPlan(random: Random, theme?: string): ClusterPlan {
     refs: ["refs/heads/main", "refs/heads/dev", "refs/tags/v1"],
     ...{ durationMs: 40_000, readPauseMs: 50, deedPauseMs: oneOf([300, 1000, 3000]), faultPauseMs: 8000, faults: "all" },
     ...{ failure: oneOf([0, 0.01, 0.05]), delay: oneOf([0, 0.02, 0.1]), timeless: random.int(2) === 0, gcIntervalMs: 15_000 },
-    ...{ oldShare: 0, maxGrants: 100, managed: true },
+    ...{ disconnects: true, oldShare: 0, maxGrants: 100, managed: true },
     // These steer only the simulator of the storage alone.
     ...{ clients: 0, deeds: 0, events: 0, aged: false, hasOldNodes: false, losesMarker: false },
     ...themes[chosen],

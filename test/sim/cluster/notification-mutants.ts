@@ -22,13 +22,13 @@ export const notificationMutants: readonly Mutant[] = [
   {
     title: "the inference ends at the first ref that has its new value",
     theme: "upgrades",
-    seed: 1,
+    seed: 2,
     shows: /the hooks were not notified of .*topic.* at all/,
     edits: [edit(outbox, "inferred.size < commands.length", "inferred.size === 0")],
   },
   {
     title: "records do not list the entries that they commit",
-    theme: "departures",
+    theme: "pushes",
     seed: 1,
     shows: /the hooks were notified of .*, which did not happen/,
     edits: [edit("records/generation-codec.ts", "writableFormat >= formatOf.outbox", "false")],

@@ -9,6 +9,7 @@ import { TaskTracker } from "../../../src/tasks/index.ts";
 import type { Client } from "../storage/client.ts";
 import { formatPack, type Objects, oidOf, zero } from "../storage/objects.ts";
 import { chooseUpdates } from "../storage/push-deed.ts";
+import type { ClusterPlan } from "./cluster-plan.ts";
 import { fakeCache, fakeGit } from "./fake-git.ts";
 import type { PushLog } from "./push-log.ts";
 
@@ -23,15 +24,17 @@ const expectedCodes = ["repository_not_found", "conflict", "limit_exceeded", "ar
 /** Sends pushes through the real write path of one node. */
 export class Pusher {
   readonly #client: Client;
+  readonly #plan: ClusterPlan;
   readonly #log: PushLog;
   readonly #writeDeps: ClusteredWriteDeps;
 
-  constructor(client: Client, deps: PusherDeps) {
+  constructor(client: Client, plan: ClusterPlan, deps: PusherDeps) {
     const { world, node } = client;
     const parts = { ...deps, storage: node.storage, git: fakeGit(world, node), cache: fakeCache(world, node), linkedPacks };
     // Half of the nodes overlap their batches.
     const store = { latencyMs: world.random.int(2) * 1000 };
     this.#client = client;
+    this.#plan = plan;
     this.#log = deps.log;
     this.#writeDeps = {
       ...parts,
@@ -48,7 +51,7 @@ export class Pusher {
     if (!base) return;
     const kind = random.int(10);
     if (kind === 0) return await this.#raceAlias(base);
-    if (kind === 1) return await this.#raceSameUpdate(base);
+    if (kind === 1 && this.#plan.disconnects) return await this.#raceSameUpdate(base);
     // These pushes do not conflict, so they can share a batch.
     const pushes = kind === 2 ? [1, 2, 3, 4, 5].map(() => this.#newBranches(1)) : [];
     for (let left = kind === 3 ? 3 : 1; left > 0; left--) pushes.push(chooseUpdates(this.#client, base));

@@ -78,6 +78,21 @@ test("an entry stays until its push is decided, and is no backlog meanwhile", as
   expect([notified, entries.size]).toEqual([[[a.ref], [b.ref]], 0]);
 });
 
+test.each([
+  [2000, 2],
+  [60_000, 1],
+])("after an attempt that failed in %i ms, the next round makes %i attempts in all", async (tookMs, attempts) => {
+  const { outbox, entries } = memoryOutbox(() => expect.unreachable());
+  const { clock, pushHooks, enqueue, notified } = nodeOn(outbox, async () => 500);
+  const enqueued = await enqueue();
+  await clock.advance(tookMs);
+  await enqueued?.postReceive([a, b].map(({ ref }) => ({ ref, status: "ok" })));
+  await clock.advance(0);
+  expect([...entries.values()]).toMatchObject([{ toldAtMs: clock.now() }]);
+  await pushHooks.task.runOnce().catch(() => {});
+  expect([notified.length, pushHooks.backlog.entries.size]).toEqual([attempts, 1]);
+});
+
 test("after a crash in post-receive, a standalone node notifies the refs that the push moved, whatever they are now", async () => {
   await using dir = await tempDir();
   const outboxDir = `${dir.path}/outbox`;

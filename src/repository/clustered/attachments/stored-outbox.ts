@@ -62,7 +62,7 @@ export class StoredOutbox implements Outbox {
 
   async *pending(signal: AbortSignal): AsyncGenerator<PendingEntry> {
     const { store, cluster, logger } = this.#deps;
-    // A node that gossip does not know is gone too. This one owns no repository before it has joined.
+    // Gossip soon forgets a dead node, so an unknown one counts as gone. If it lives, a notification may be delivered twice.
     const live = new Set([...cluster.nodes()].flatMap(([name, isAlive]) => (isAlive ? [folderOf(name)] : [])));
     const own = folderOf(cluster.self);
     for await (const page of listPages(store, { prefix: outboxPrefix }, signal)) {
