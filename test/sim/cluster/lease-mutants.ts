@@ -71,7 +71,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L6: leases serve every read of the node",
     theme: "broken clocks",
-    seed: 15,
+    seed: 18,
     shows: staleRead,
     edits: [
       edit(
@@ -84,7 +84,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L6: a write is refused on its leased base alone",
     theme: "broken clocks",
-    seed: 13,
+    seed: 15,
     shows: /a write was refused on generation/,
     edits: [edit("commit/leased-reads.ts", "this.#verify(generation, lease, signal)", "Promise.resolve()")],
   },

@@ -8,14 +8,14 @@ export const notificationMutants: readonly Mutant[] = [
   {
     title: "a push has no entry in the hooks' outbox",
     theme: "departures",
-    seed: 1,
+    seed: 4,
     shows: late,
     edits: [edit("../hooks/push-hooks.ts", "await repositories.outbox.put(entry, signal);", "")],
   },
   {
     title: "the outbox is not read when a node goes",
     theme: "departures",
-    seed: 1,
+    seed: 8,
     shows: late,
     edits: [edit("../cluster/membership/live-nodes.ts", "return views.onChange(() => {", "return views.onChange(() => { return;")],
   },
