@@ -1,12 +1,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
 import protobuf from "protobufjs";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { protoDir } from "../../src/proto/index.ts";
 import { rpcNames } from "../support/grpc/services-fixture.ts";
 import { errorCodes } from "../support/project/error-codes.ts";
+import { parseProtos } from "../support/project/parse-protos.ts";
 import { rpcReference } from "../support/project/rpc-reference.ts";
 import { writtenTypeScript } from "../support/project/source-files.ts";
 
@@ -65,9 +64,7 @@ test("docs/reference/metrics.md lists every metric", () => {
 });
 
 test("a golden file lists the project's own messages with their field numbers, which are frozen", () => {
-  const root = protobuf.Root.fromJSON(createRequire(import.meta.url)("protobufjs/google/protobuf/descriptor.json"));
-  root.resolvePath = (_origin, target) => (target === "google/protobuf/descriptor.proto" ? null : join(protoDir, target));
-  root.loadSync(["cluster", "generation", "redirect"].map((name) => `gitaly_gossip/v1/${name}.proto`)).resolveAll();
+  const root = parseProtos(["cluster", "generation", "redirect"].map((name) => `gitaly_gossip/v1/${name}.proto`)).resolveAll();
   const sections: string[] = [];
   const visit = (object: protobuf.ReflectionObject) => {
     if (object instanceof protobuf.Type) {

@@ -1,10 +1,9 @@
 import { readdirSync } from "node:fs";
-import { createRequire } from "node:module";
-import { join } from "node:path";
 import protobuf from "protobufjs";
 import { expect, test } from "vitest";
 import { messageCodec, protoDir } from "../../../src/proto/index.ts";
 import { messageType } from "../../../src/proto/schema.ts";
+import { parseProtos } from "../../support/project/parse-protos.ts";
 
 function typesIn(namespace: protobuf.NamespaceBase): protobuf.Type[] {
   const nested = namespace.nestedArray.flatMap((child) => (child instanceof protobuf.Namespace ? typesIn(child) : []));
@@ -19,12 +18,7 @@ function codeOf(type: protobuf.Type): unknown[] {
 }
 
 test("every type that is built from the saved schema encodes and decodes like the one that is parsed from its file", () => {
-  const parsed = protobuf.Root.fromJSON(createRequire(import.meta.url)("protobufjs/google/protobuf/descriptor.json"));
-  parsed.resolvePath = (_origin, target) => {
-    if (target === "google/protobuf/descriptor.proto") return null;
-    return target.startsWith("google/protobuf/") ? target : join(protoDir, target);
-  };
-  parsed.loadSync(readdirSync(protoDir, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".proto")));
+  const parsed = parseProtos(readdirSync(protoDir, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".proto")));
   const types = typesIn(parsed.resolveAll());
   expect(types.length).toBeGreaterThan(400);
   for (const type of types) expect(codeOf(messageType(type.fullName)), type.fullName).toEqual(codeOf(type));
