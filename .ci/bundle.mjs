@@ -13,12 +13,25 @@ const optional = Object.keys({ ...optionalDependencies, ...peerDependencies }).f
 /** They load native code or WebAssembly from their own directories. */
 const withBinaries = ["bcrypt", "libpg-query", "pg-native"];
 
+/** Node would scan an imported CommonJS package for its exports, which takes longer than loading it. */
+const requireInsteadOfImport = {
+  name: "require-instead-of-import",
+  setup(bundler) {
+    bundler.onResolve({ filter: new RegExp(`^(${withBinaries.join("|")})$`) }, ({ path, kind }) =>
+      kind === "require-call" ? { path, external: true } : { path, namespace: "required" },
+    );
+    bundler.onLoad({ filter: /./, namespace: "required" }, ({ path }) => ({ contents: `module.exports = require("${path}");` }));
+  },
+};
+
 const { metafile } = await build({
   absWorkingDir: root,
   entryPoints: { main: "dist/cmd/gitaly/main.js", "process-main": "dist/src/server/processes/process-main.js" },
   outdir: "dist/command",
   bundle: true,
   splitting: true,
+  minifyWhitespace: true,
+  lineLimit: 140,
   sourcemap: true,
   sourcesContent: false,
   metafile: true,
@@ -26,7 +39,8 @@ const { metafile } = await build({
   platform: "node",
   // The named exports of a CommonJS package are lost in a dynamic import.
   mainFields: ["module", "main"],
-  external: [...optional, ...withBinaries],
+  external: optional,
+  plugins: [requireInsteadOfImport],
   // CommonJS packages require Node's modules.
   banner: { js: 'import { createRequire as requireFrom } from "node:module"; const require = requireFrom(import.meta.url);' },
 });
