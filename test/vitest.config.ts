@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { join } from "node:path";
-import { defineConfig } from "vitest/config";
+import { dirname, join, relative, resolve } from "node:path";
+import { defineConfig, type Plugin } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { packageRoot } from "../src/base/index.ts";
 import { FileReporter, ProgressReporter } from "./support/project/reporter.ts";
@@ -67,6 +67,17 @@ class ProjectOrder extends BaseSequencer {
   }
 }
 
+/** Points the tests' imports of src to its build. Node runs that natively, which is faster than the runner's transformed modules. */
+const builtSources: Plugin = {
+  name: "built-sources",
+  enforce: "pre",
+  resolveId(source, importer) {
+    if (importer === undefined || !source.startsWith(".")) return undefined;
+    const path = relative(packageRoot, resolve(dirname(importer), source));
+    return /^src\/.*\.tsx?$/.test(path) ? join(packageRoot, "dist", path.replace(/\.tsx?$/, ".js")) : undefined;
+  },
+};
+
 interface ProjectOptions {
   readonly timeoutMs: number;
   /** A module that starts what all its tests use, once. */
@@ -79,9 +90,13 @@ interface ProjectOptions {
 
 export default defineConfig(({ mode }) => {
   if (mode === "soak") useFreshSeed();
+  // Whatever gives a mode has built the sources first.
+  const isBuilt = mode !== "test";
   const project = (name: string, { timeoutMs, setup, alone, concurrency = 5 }: ProjectOptions) => ({
+    plugins: isBuilt ? [builtSources] : [],
     test: {
       name,
+      server: { deps: { external: [/\/dist\/src\//] } },
       // The mode is part of the module cache's key, and all modes compile the sources alike.
       mode: "test",
       ...filesOf(name, mode),

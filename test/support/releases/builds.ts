@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { packageRoot } from "../../../src/base/index.ts";
 import { tempDir } from "../base/temp-dir.ts";
-import { type GitalyProcess, startGitaly } from "../server/gitaly-process.ts";
+import { environmentWith, type GitalyProcess, startGitaly } from "../server/gitaly-process.ts";
 
 const run = promisify(execFile);
 
@@ -36,7 +36,7 @@ export class Build {
 
   /** Runs a command with `--json` and parses its output. Rejects with its stderr if it fails. */
   async json<T>(args: readonly string[], env: Env = {}): Promise<T> {
-    const { stdout } = await run(process.execPath, [this.#executable, ...args, "--json"], { env: { ...process.env, ...env } });
+    const { stdout } = await run(process.execPath, [this.#executable, ...args, "--json"], { env: environmentWith(env) });
     return JSON.parse(stdout) as T;
   }
 }

@@ -8,8 +8,8 @@ import { until } from "../base/until.ts";
 
 const executable = join(packageRoot, "cmd", "gitaly", "gitaly.js");
 
-/** Node reads extra CA certificates at every start, which is a tenth of a command's time. No test talks to a public host. */
-function environmentWith(env: Readonly<Record<string, string>>): NodeJS.ProcessEnv {
+/** Node reads extra CA certificates at every start, which is a fifth of a command's time. No test talks to a public host. */
+export function environmentWith(env: Readonly<Record<string, string>>): NodeJS.ProcessEnv {
   return { ...process.env, NODE_EXTRA_CA_CERTS: undefined, ...env };
 }
 
