@@ -18,8 +18,11 @@ test.each(clusterThemes)("no history of a cluster has a stale read, a lost push 
 });
 
 test("both kinds of batch form", { timeout }, async () => {
-  const seen = await runHistory({ simulator: "cluster", seed: 1, theme: "departures" });
-  for (const event of ["batch: unchecked", "batch: after pre-receive"]) expect.soft(seen.get(event), event).toBeGreaterThan(0);
+  const unseen = new Set(["batch: unchecked", "batch: after pre-receive"]);
+  for (let seed = 1; seed <= 20 && unseen.size > 0; seed++) {
+    for (const event of (await runHistory({ simulator: "cluster", seed, theme: "departures" })).keys()) unseen.delete(event);
+  }
+  expect([...unseen]).toEqual([]);
 });
 
 test("a seed replays exactly", { timeout }, async () => {

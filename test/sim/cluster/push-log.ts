@@ -7,7 +7,7 @@ import type { Push } from "../storage/push-book.ts";
 import type { Scene } from "../storage/scene.ts";
 
 /** A client's push. Each has a user of its own. */
-export interface ClientPush {
+interface ClientPush {
   readonly user: string;
   readonly path: string;
   readonly commands: readonly RefUpdate[];
