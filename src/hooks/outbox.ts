@@ -13,6 +13,8 @@ export interface OutboxEntry extends HookedPush {
   readonly writtenAtMs: number;
   /** The time of the last delivery attempt; undefined if there was none, or if it was interrupted. */
   readonly toldAtMs?: number;
+  /** The positions of the commands that were notified on inference, while the push may still be committed. Default: none. */
+  readonly inferred?: readonly number[];
   /** The names of the listeners that have not been notified yet. */
   readonly listeners: readonly string[];
   /** Whether all refs in `commands` were updated. The entry is written before that is known. */
@@ -22,7 +24,7 @@ export interface OutboxEntry extends HookedPush {
 /** An entry that was listed. There may be very many, so each is read lazily. */
 export interface PendingEntry {
   readonly id: string;
-  /** Undefined if this process need not handle it, for example because it was delivered meanwhile. */
+  /** Undefined if this process need not handle it, for example because it was delivered meanwhile. Errors: `corrupt`. */
   read(signal: AbortSignal): Promise<OutboxEntry | undefined>;
 }
 

@@ -41,6 +41,8 @@ export interface PushHooksDeps extends TaskDeps {
 const roundIntervalMs = 60_000;
 /** The commit of an interrupted push may still be on its way, so the next round follows after this time, or after the entry's age. */
 const minRecheckMs = 2000;
+/** A round costs store requests for each undecided entry, so each of them delays such an early round by this much. */
+const recheckMsPerEntry = 100;
 /** The entry of a push that is still uploading is renewed at this age, so that no node takes it for one that will never be committed. */
 const renewAfterMs = 600_000;
 /** A retry that is due this soon does not wait for the next round, which may be a minute away. */
@@ -73,6 +75,8 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
   readonly #deps: PushHooksDeps;
   /** The outbox entries whose pushes are being committed or delivered, by id. */
   readonly #inFlight = new Map<string, OutboxEntry>();
+  /** How many entries the last round has skipped. */
+  #skipped = 0;
   readonly #deliveries: TaskTracker;
   readonly #closing = sharedAbortController();
 
@@ -111,7 +115,7 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
 
   defer({ id }: OutboxEntry): void {
     this.#inFlight.delete(id);
-    this.task.wake(minRecheckMs);
+    this.#recheck(0);
   }
 
   async notify(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Promise<void> {
@@ -125,6 +129,10 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     await this.#deliveries.settled();
   }
 
+  #recheck(ageMs: number): void {
+    this.task.wake(Math.max(minRecheckMs, ageMs, this.#skipped * recheckMsPerEntry));
+  }
+
   async #hooksOf(repository: RepositoryName, incarnation?: RepositoryIncarnation): Promise<RepositoryHooks | undefined> {
     return await this.#deps.hooks.of(await this.#deps.repositories.hooksDirs(repository, incarnation));
   }
@@ -133,10 +141,7 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
   async #deliverPending(signal: AbortSignal): Promise<void> {
     const { repositories, clock, random } = this.#deps;
     const backlog = this.backlog.entries;
-    for (const entry of this.#inFlight.values()) {
-      if (entry.moved || clock.now() - entry.writtenAtMs < renewAfterMs) continue;
-      await repositories.outbox.put({ ...entry, writtenAtMs: clock.now() }, signal);
-    }
+    await this.#renewRunning(signal);
     const gone = new Set(backlog.keys());
     const listed: PendingEntry[] = [];
     for await (const pending of repositories.outbox.pending(signal)) {
@@ -153,8 +158,25 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     };
     await Promise.all(Array.from({ length: maxConcurrentEntries }, work));
     signal.throwIfAborted();
+    this.#skipped = counts.skipped;
     for (const { id } of left) if (!backlog.has(id)) backlog.set(id, clock.now());
     if (counts.failed > 0) throw new CodedError("node_unavailable", "hooks have not accepted the notifications of earlier pushes");
+  }
+
+  /** A renewal that fails is repeated in the next round, which must run all the same. */
+  async #renewRunning(signal: AbortSignal): Promise<void> {
+    const { repositories, clock, logger } = this.#deps;
+    for (const entry of this.#inFlight.values()) {
+      if (entry.moved || clock.now() - entry.writtenAtMs < renewAfterMs) continue;
+      const renewed = { ...entry, writtenAtMs: clock.now() };
+      try {
+        await repositories.outbox.put(renewed, signal);
+        if (this.#inFlight.get(entry.id) === entry) this.#inFlight.set(entry.id, renewed);
+      } catch (error) {
+        signal.throwIfAborted();
+        logger.warn("the outbox entry of a running push was not renewed", { ...entry.repository, error });
+      }
+    }
   }
 
   /** An entry that cannot be delivered, for example because its repository is damaged, must not block the others. */
@@ -186,7 +208,7 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     if (toldAtMs !== undefined && clock.now() - toldAtMs < toldAtMs - writtenAtMs - backoffSlackMs) return "backoff";
     const applied: AppliedCommands = entry.moved ? entry : await outbox.appliedCommands(entry, signal);
     if (applied.openAfter !== undefined) {
-      this.task.wake(Math.max(minRecheckMs, Math.abs(clock.now() - writtenAtMs)));
+      this.#recheck(Math.abs(clock.now() - writtenAtMs));
       if (applied.commands.length === 0) return "skipped";
     }
     const hooks = applied.commands.length > 0 ? await this.#hooksOf(entry.repository) : undefined;
@@ -209,7 +231,9 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
       const { openAfter } = applied;
       if (openAfter === undefined) return this.#record(entry, failed, failed.length > 0 ? { ...moved, listeners: failed } : undefined);
       // The entry stays for its other refs, because another push may have written these.
-      return this.#record(entry, failed, failed.length > 0 ? entry : { ...entry, base: openAfter });
+      const done = new Set(applied.commands.map(({ ref }) => ref));
+      const inferred = [...(entry.inferred ?? []), ...entry.commands.flatMap(({ ref }, at) => (done.has(ref) ? [at] : []))];
+      return this.#record(entry, failed, failed.length > 0 ? entry : { ...entry, base: openAfter, inferred });
     };
     const recorded = notified.then(record).finally(() => this.#inFlight.delete(entry.id));
     return { notified, recorded: this.#deliveries.track(recorded) };

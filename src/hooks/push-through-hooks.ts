@@ -36,7 +36,7 @@ export interface EnqueuedPush {
   readonly written: Promise<unknown>;
   /** What the record of a commit with these results must say of the entries. Call this after `written`. */
   committedEntries(results: readonly RefResult[]): readonly CommittedEntry[];
-  /** Starts to notify the listeners of the refs that have moved. `results` is empty if nothing was written, and undefined after a failure. */
+  /** Starts to notify the listeners of the refs that have moved. `results` is empty if nothing was written, and undefined if that is unknown. */
   postReceive(results: readonly RefResult[] | undefined): Promise<void>;
 }
 

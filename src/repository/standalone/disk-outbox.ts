@@ -1,6 +1,6 @@
 import { open, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { identifyProcess, isRunning, type ProcessIdentity, parseJson } from "../../base/index.ts";
+import { CodedError, identifyProcess, isRunning, type ProcessIdentity, parseJson } from "../../base/index.ts";
 import { type AppliedCommands, type Outbox, type OutboxEntry, type PendingEntry, parseOutboxEntry } from "../../hooks/index.ts";
 import { type RefSnapshot, zeroOid } from "../../refs/index.ts";
 import { earlyWriteFailure } from "./disk-error.ts";
@@ -56,9 +56,12 @@ export class DiskOutbox implements Outbox {
       for (const name of await readdir(outboxDir).catch(() => [])) {
         if (!name.endsWith(suffix)) continue;
         const read = async () => {
-          const text = await readFile(join(outboxDir, name), "utf8").catch(() => "");
+          const text = await readFile(join(outboxDir, name), "utf8").catch(() => undefined);
+          if (text === undefined) return undefined;
           const entry = parseOutboxEntry(text) as (OutboxEntry & { readonly process: ProcessIdentity }) | undefined;
-          return entry && (entry.process.pid === process.pid || !isRunning(entry.process)) ? entry : undefined;
+          if (!entry)
+            throw new CodedError("corrupt", "a damaged outbox entry cannot be delivered; delete it", { file: join(outboxDir, name) });
+          return entry.process.pid === process.pid || !isRunning(entry.process) ? entry : undefined;
         };
         yield { id: name.slice(0, -suffix.length), read };
       }

@@ -190,7 +190,7 @@ export class Pipeline {
       await outbox?.postReceive(results ?? []);
       return results;
     } catch (error) {
-      await outbox?.postReceive(undefined);
+      await outbox?.postReceive(!this.#signal.aborted && isRefusal(error) ? [] : undefined);
       return this.#resultsOfFailure(error, request.commands);
     }
   }
@@ -199,9 +199,10 @@ export class Pipeline {
   #resultsOfFailure(error: unknown, commands: readonly RefUpdate[]): readonly RefResult[] {
     if (this.#signal.aborted || !originRules[this.#input.request.origin].receivePackRules) throw error;
     this.#deps.logger.warn("push was not published", { error, refs: commands.slice(0, 10).map(({ ref }) => displayText(ref)) });
-    const isKnown = CodedError.is(error) && error.code !== "outcome_unknown" && error.code !== "internal";
     return commands.map(({ ref }) =>
-      isKnown ? { ref, status: "rejected", ...otherRejection(error.message), error } : { ref, status: "unknown", reason: unknownOutcome },
+      isRefusal(error)
+        ? { ref, status: "rejected", ...otherRejection(error.message), error }
+        : { ref, status: "unknown", reason: unknownOutcome },
     );
   }
 
@@ -211,4 +212,9 @@ export class Pipeline {
     this.#quarantine = await this.#deps.git.quarantine(this.#target.view, options, this.#signal);
     return this.#quarantine;
   }
+}
+
+/** Whether a commit's error says that no ref has moved. */
+function isRefusal(error: unknown): error is CodedError {
+  return CodedError.is(error) && error.code !== "outcome_unknown" && error.code !== "internal";
 }

@@ -94,9 +94,10 @@ export class Plan {
   /** `committed` are the results of the pending changes. */
   outcome(committed: readonly RefResult[]): PushOutcome {
     let next = 0;
+    const hasFailed = this.#atomic && committed.some(({ status }) => status === "rejected");
     const results = this.changes.map(({ ref, refusal, isNoop }): RefResult => {
       if (refusal) return { ref, status: "rejected", ...refusal };
-      if (isNoop) return { ref, status: "ok" };
+      if (isNoop) return hasFailed ? { ref, status: "rejected", ...atomicFailure } : { ref, status: "ok" };
       const result = committed[next++];
       return result?.ref === ref && result.status !== "unknown" ? result : { ref, status: "unknown", reason: unknownOutcome };
     });

@@ -166,6 +166,7 @@ test.each<[string, (response: ServerResponse) => void]>([
   await s.work.commit("a.txt", "one\n");
   await s.work.git("push", "-q", "origin", "main");
   expect(calls.at(-1)?.body.moment).toBe("post-receive");
+  await node.tasks.idle();
   expect(await readdir(join(node.root, "+gitaly", "notices"))).toEqual([]);
 });
 

@@ -220,7 +220,7 @@ describe.each(damages)("other keys: %s", (how) => {
   test("a hook notice is not delivered with other content", async () => {
     const store: ObjectStore = new MemoryObjectStore();
     const cluster = { self: "n1", nodes: () => new Map(), isMine: () => true };
-    const notices = new StoredOutbox({ store, storage: provenStorage(store), clock: systemClock, logger: silentLogger, cluster });
+    const notices = new StoredOutbox({ store, storage: provenStorage(store), clock: systemClock, cluster });
     const notice: OutboxEntry = {
       ...{ id: "1", node: "n1", base: 1, writtenAtMs: 0, listeners: [], moved: true, caller: unknownCaller, commands: [] },
       ...{ pushOptions: ["x".repeat(1000)], repository: named("a.git").repository },
@@ -229,7 +229,7 @@ describe.each(damages)("other keys: %s", (how) => {
     await notices.put(notice, neverAborted);
     expect(await left()).toEqual([notice]);
     await damage(store, (await keysOf(store))[0] as string, how);
-    expect(await left()).toEqual(how === "delete" ? [] : [undefined]);
+    expect(await left().catch((error) => error.code)).toEqual(how === "delete" ? [] : "corrupt");
   });
 });
 

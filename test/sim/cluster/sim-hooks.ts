@@ -54,7 +54,7 @@ export class HookReceiver {
     };
     const repositories = {
       node: cluster.self,
-      outbox: new StoredOutbox({ ...deps, logger }),
+      outbox: new StoredOutbox(deps),
       hooksDirs: async () => [],
       withDirectories: () => () => Promise.reject(new Error("the receiver reads no repository")),
       showObjects: () => undefined,

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync } from "node:fs";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { neverAborted, unknownCaller } from "../../../src/base/index.ts";
 import { type AppliedCommands, Hooks, type Outbox, type OutboxEntry, PushHooks } from "../../../src/hooks/index.ts";
@@ -62,6 +62,10 @@ test("the entry of a long upload is renewed, and is not delivered meanwhile", as
   await pushHooks.task.runOnce();
   expect([...entries.values()]).toMatchObject([{ writtenAtMs: clock.now(), moved: false }]);
   expect(notified).toEqual([]);
+  const renewedAtMs = clock.now();
+  await clock.advance(60_000);
+  await pushHooks.task.runOnce();
+  expect([...entries.values()]).toMatchObject([{ writtenAtMs: renewedAtMs }]);
 });
 
 test("an entry stays until its push is decided, and is no backlog meanwhile", async () => {
@@ -73,6 +77,7 @@ test("an entry stays until its push is decided, and is no backlog meanwhile", as
   await (await enqueue())?.postReceive(undefined);
   for (newest of [1, 2, 2]) await pushHooks.task.runOnce();
   expect([notified, entries.size, pushHooks.backlog.checks]).toEqual([[[a.ref]], 1, []]);
+  expect([...entries.values()]).toMatchObject([{ base: 2, inferred: [0] }]);
   newest = 3;
   await pushHooks.task.runOnce();
   expect([notified, entries.size]).toEqual([[[a.ref], [b.ref]], 0]);
@@ -111,4 +116,30 @@ test("after a crash in post-receive, a standalone node notifies the refs that th
   await next.pushHooks.task.runOnce();
   expect(next.notified).toEqual([[b.ref]]);
   expect(readdirSync(outboxDir)).toEqual([]);
+});
+
+test("a damaged entry stays in the backlog", async () => {
+  await using dir = await tempDir();
+  writeFileSync(`${dir.path}/1.json`, "{");
+  const { pushHooks } = nodeOn(new DiskOutbox({ storages: [{ name: "default", outboxDir: dir.path }] } as never));
+  await expect(pushHooks.task.runOnce()).rejects.toMatchObject({ code: "node_unavailable" });
+  expect(pushHooks.backlog.checks).toMatchObject([{ name: "hook_outbox", ok: false }]);
+});
+
+test("many undecided entries delay the early round after an interrupted push", async () => {
+  let lookups = 0;
+  const { outbox } = memoryOutbox(() => ({ commands: [], openAfter: ++lookups }));
+  const { clock, pushHooks, enqueue } = nodeOn(outbox);
+  for (let count = 0; count < 100; count++) await (await enqueue())?.postReceive(undefined);
+  const stop = new AbortController();
+  const running = pushHooks.task.run(stop.signal);
+  await clock.advance(3000);
+  await (await enqueue())?.postReceive(undefined);
+  const before = lookups;
+  await clock.advance(6000);
+  expect(lookups).toBe(before);
+  await clock.advance(4000);
+  expect(lookups).toBe(before + 101);
+  stop.abort();
+  await running;
 });

@@ -10,7 +10,6 @@ import {
   parseOutboxEntry,
 } from "../../../hooks/index.ts";
 import { listPages, type ObjectStore } from "../../../objectstore/index.ts";
-import type { Logger } from "../../../observability/index.ts";
 import { type CommittedEntry, zeroOid } from "../../../refs/index.ts";
 import { digestOfBytes, type Generation, outboxPrefix, type RepositoryStorage } from "../../../storage/index.ts";
 
@@ -18,7 +17,6 @@ export interface StoredOutboxDeps {
   readonly store: Pick<ObjectStore, "put" | "get" | "list" | "delete">;
   readonly storage: Pick<RepositoryStorage, "historyPastDamage" | "refTable">;
   readonly clock: Clock;
-  readonly logger: Logger;
   readonly cluster: OutboxCluster;
 }
 
@@ -61,7 +59,7 @@ export class StoredOutbox implements Outbox {
   }
 
   async *pending(signal: AbortSignal): AsyncGenerator<PendingEntry> {
-    const { store, cluster, logger } = this.#deps;
+    const { store, cluster } = this.#deps;
     // Gossip soon forgets a dead node, so an unknown one counts as gone. If it lives, a notification may be delivered twice.
     const live = new Set([...cluster.nodes()].flatMap(([name, isAlive]) => (isAlive ? [folderOf(name)] : [])));
     const own = folderOf(cluster.self);
@@ -72,7 +70,8 @@ export class StoredOutbox implements Outbox {
         const read = async (readSignal: AbortSignal) => {
           const text = await store.get(key, maxNoticeBytes, readSignal);
           const entry = text && decodeEntry(text);
-          if (text && !entry) logger.warn("a damaged hook notice cannot be delivered; delete it from the store", { key });
+          if (text && !entry)
+            throw new CodedError("corrupt", "a damaged outbox entry cannot be delivered; delete it from the store", { key });
           return entry && (folder === own || cluster.isMine(entry.repository.relativePath)) ? entry : undefined;
         };
         yield { id, read };
@@ -109,7 +108,11 @@ export class StoredOutbox implements Outbox {
   }
 
   /** The commands whose refs a generation has changed. In a record of the entry's node, a later push may have replaced their values. */
-  async #mayHaveMoved({ node, commands }: OutboxEntry, generation: Generation, signal: AbortSignal): Promise<OutboxEntry["commands"]> {
+  async #mayHaveMoved(
+    { node, commands, inferred }: OutboxEntry,
+    generation: Generation,
+    signal: AbortSignal,
+  ): Promise<OutboxEntry["commands"]> {
     const { storage } = this.#deps;
     const { path, n, repoId, writer, objectFormat } = generation;
     const [previous] = n > 1 ? await storage.historyPastDamage(path, { from: n - 1, limit: 1 }, signal) : [];
@@ -118,9 +121,10 @@ export class StoredOutbox implements Outbox {
       using before = previous?.generation.repoId === repoId ? await storage.refTable(previous.generation, signal) : undefined;
       using after = await storage.refTable(generation, signal);
       const none = zeroOid(objectFormat);
-      return commands.filter(({ ref, newOid }) => {
+      const notified = new Set(inferred);
+      return commands.filter(({ ref, newOid }, at) => {
         const oid = after.refs.get(ref)?.oid ?? none;
-        return oid !== (before?.refs.get(ref)?.oid ?? none) && (oid === newOid || writer === node);
+        return oid !== (before?.refs.get(ref)?.oid ?? none) && (oid === newOid || (writer === node && !notified.has(at)));
       });
     } catch (error) {
       if (!CodedError.is(error, "artifact_missing")) throw error;

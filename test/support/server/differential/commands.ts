@@ -113,7 +113,7 @@ export class Commands {
       options.push(`--force-with-lease=${name}:${dice.oneIn(4) ? dice.pick(["", this.#valueFor(name)]) : (current ?? "")}`);
       return `${value}:${name}`;
     });
-    if (!atomic && dice.oneIn(12)) refspecs.push(":refs/heads/missing");
+    if (dice.oneIn(12)) refspecs.push(":refs/heads/missing");
     const negotiation = dice.oneIn(10) ? ["-c", "push.negotiate=true"] : [];
     return { cwd: "../source", args: [...negotiation, "push", "--porcelain", ...options, "URL", ...refspecs] };
   }

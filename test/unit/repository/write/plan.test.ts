@@ -32,6 +32,15 @@ test("a missing ref can be deleted only by a client that knows that it is missin
 });
 
 test.each([
+  [false, "ok"],
+  [true, "rejected"],
+])("if the commit rejects a ref and atomic is %s, the deletion of a missing ref is %s", async (atomic, status) => {
+  const planned = await plan([create("refs/heads/a"), remove("refs/heads/absent", zero)], { atomic });
+  const { results } = planned.outcome([{ ref: "refs/heads/a", status: "rejected", problem: "exists", reason: "exists" }]);
+  expect(results.map((result) => result.status)).toEqual(["rejected", status]);
+});
+
+test.each([
   ["client", false, true],
   ["bundle", false, false],
   ["api", true, true],

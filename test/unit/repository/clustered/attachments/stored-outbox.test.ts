@@ -33,7 +33,7 @@ beforeEach(async () => {
 
 const outboxOf = (self: string, nodes: Readonly<Record<string, boolean>> = {}, isMine = true) =>
   new StoredOutbox({
-    ...{ store, storage, logger: silentLogger, clock },
+    ...{ store, storage, clock },
     cluster: { self, nodes: () => new Map(Object.entries(nodes)), isMine: () => isMine },
   });
 
@@ -119,6 +119,7 @@ test("below format 8, each ref counts that may have moved, and the search goes o
   await push(entry, entryOf([command("b", one, two)]));
   expect(await applied(entry)).toEqual({ commands: [a, b] });
   expect(await applied({ ...entry, base: 2 })).toEqual({ commands: [b], openAfter: 3 });
+  expect(await applied({ ...entry, base: 2, inferred: [1] })).toEqual({ commands: [], openAfter: 3 });
   expect(await applied({ ...entry, node: "n3" })).toEqual({ commands: [a], openAfter: 3 });
 });
 
