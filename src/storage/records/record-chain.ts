@@ -90,8 +90,9 @@ export class RecordChain {
     try {
       const backoff = new Backoff({ firstMs: initialBackoffMs, maxMs: maxBackoffMs, jitter: "centered" }, { clock, random });
       for (;;) {
-        const { outcome } = await store.createIfAbsent(this.#key(record.n), bytes, signal);
-        if (outcome === "created") return true;
+        const creating = store.createIfAbsent(this.#key(record.n), bytes, signal);
+        // Once an attempt may have landed, an outage must not end the search for its outcome.
+        if ((await (sent ? creating.catch(ignoreOutage) : creating))?.outcome === "created") return true;
         sent = true;
         const found = await this.read(record.n, signal).catch(ignoreOutage);
         if (found) return found.writeId === record.writeId;

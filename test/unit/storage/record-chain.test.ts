@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { CodedError, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { RecordChain } from "../../../src/storage/records/record-chain.ts";
 import { type MemoryFault, MemoryObjectStore, type StoreOp } from "../../support/storage/memory-object-store.ts";
 
@@ -36,6 +36,16 @@ test.each(["lostReply", "dropped"] satisfies MemoryFault[])(
     expect(store.objects.size).toBe(1);
   },
 );
+
+test("after an attempt that may have landed, a writer outlasts a store that refuses connections", async () => {
+  let creates = 0;
+  const intercept = (op: StoreOp) => {
+    if (op === "create" && ++creates === 2) throw new CodedError("store_unavailable", "refused");
+    return op === "create" && creates === 1 ? "dropped" : undefined;
+  };
+  expect(await chainOn(new MemoryObjectStore({ intercept })).append(undefined, "one", never)).toMatchObject({ n: 1 });
+  expect(creates).toBe(3);
+});
 
 test("a long record is emptied once it is outdated, and its writer still recognises it", async () => {
   const store = new MemoryObjectStore();
