@@ -10,7 +10,8 @@ type RepositoryEpoch = Pick<Generation, "repoId" | "pruneEpoch">;
  * no history walk: it is enough that the pushed objects reference only existing ones. Only a prune removes objects, and begins an epoch.
  */
 export class LinkedPacks {
-  readonly #known = new LRUCache<string, true>({ max: maxPacks });
+  /** With `max`, the cache would allocate all its slots at once. */
+  readonly #known = new LRUCache<string, true>({ maxSize: maxPacks, sizeCalculation: () => 1 });
 
   hasAll(epoch: RepositoryEpoch, packs: readonly Pack[]): boolean {
     return packs.every((pack) => this.#known.get(keyOf(epoch, pack)) === true);
