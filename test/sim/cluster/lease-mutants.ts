@@ -84,7 +84,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L6: a write is refused on its leased base alone",
     theme: "broken clocks",
-    seed: 15,
+    seed: 26,
     shows: /a write was refused on generation/,
     edits: [edit("commit/leased-reads.ts", "this.#verify(generation, lease, signal)", "Promise.resolve()")],
   },

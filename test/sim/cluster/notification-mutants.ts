@@ -8,7 +8,7 @@ export const notificationMutants: readonly Mutant[] = [
   {
     title: "a push has no entry in the hooks' outbox",
     theme: "departures",
-    seed: 4,
+    seed: 5,
     shows: late,
     edits: [edit("../hooks/push-hooks.ts", "await repositories.outbox.put(entry, signal);", "")],
   },
@@ -22,7 +22,7 @@ export const notificationMutants: readonly Mutant[] = [
   {
     title: "the inference ends at the first ref that has its new value",
     theme: "upgrades",
-    seed: 2,
+    seed: 4,
     shows: /the hooks were not notified of .*topic.* at all/,
     edits: [edit(outbox, "inferred.size < commands.length", "inferred.size === 0")],
   },
