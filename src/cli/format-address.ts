@@ -1,12 +1,7 @@
 import { grpcUrl } from "../base/index.ts";
-
-interface GrpcListener {
-  /** HOST:PORT of the gRPC listener; "" if there is none. */
-  readonly grpcAddress: string;
-  readonly grpcTls: boolean;
-}
+import type { Member__Output } from "../proto/gen/gitaly_gossip/v1/Member.ts";
 
 /** A member's address for output: with its scheme only if it uses TLS. */
-export function formatAddress({ grpcAddress, grpcTls }: GrpcListener): string {
+export function formatAddress({ grpcAddress, grpcTls }: Pick<Member__Output, "grpcAddress" | "grpcTls">): string {
   return grpcTls && grpcAddress !== "" ? grpcUrl(grpcAddress, grpcTls) : grpcAddress;
 }

@@ -1,9 +1,8 @@
 import type { Command } from "commander";
 import { addAddrOptions } from "../addr-options.ts";
+import { collect } from "../config-options.ts";
 import type { Submit } from "../context.ts";
 import { type PreviewOptions, runPreview } from "./handler.ts";
-
-const collect = (value: string, previous: readonly string[] = []) => [...previous, value];
 
 /** `gitaly preview` */
 export function addPreviewCommand(parent: Command, submit: Submit): void {

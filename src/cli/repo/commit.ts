@@ -3,15 +3,14 @@ import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
 import { CodedError, errnoOf, neverAborted, trimTrailing } from "../../base/index.ts";
 import type { UserCommitFilesRequest } from "../../proto/gen/gitaly/UserCommitFilesRequest.ts";
-import type { CliClient } from "../client.ts";
 import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatJson } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { userPath } from "../user-files.ts";
-import { longCommandTimeoutMs, withClient } from "../with-client.ts";
+import { longCommandTimeoutMs } from "../with-client.ts";
 import { gitOutput } from "./import/run-git.ts";
-import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { type RepoOptions, type RepositoryCall, withRepository } from "./storage.ts";
 
 /** Options of `repo commit`. */
 export interface CommitOptions extends RepoOptions {
@@ -43,14 +42,12 @@ export async function runRepoCommit(repo: string, files: readonly string[], opti
   if (newFiles.length + deleted.length === 0) throw new UsageError("name files as PATH=FILE, or with --delete PATH");
   if (newFiles.filter(({ file }) => file === "-").length > 1) throw new UsageError("only one file can come from standard input");
   const user = await readAuthor(options.author, context);
-  const commit = async (client: CliClient, signal: AbortSignal) => {
-    const { name: storageName } = await resolveStorage(options, client, signal);
-    const repository = { storageName, relativePath };
-    const { tip, head } = await findTips(client, repository, options.branch, signal);
+  const commit = async (call: RepositoryCall) => {
+    const { client, repository, signal } = call;
+    const { tip, head } = await findTips(call, options.branch);
     const start = tip ?? head;
     const isDeleted = (path: string) => deleted.some((one) => `${path}/`.startsWith(`${trimTrailing(one, "/")}/`));
-    const exists = async ({ path }: NewFile) =>
-      start !== undefined && !isDeleted(path) && (await hasFile(client, { repository, revision: start, path }, signal));
+    const exists = async ({ path }: NewFile) => start !== undefined && !isDeleted(path) && (await hasFile(call, start, path));
     const header = {
       repository,
       user,
@@ -70,7 +67,7 @@ export async function runRepoCommit(repo: string, files: readonly string[], opti
     if (start === undefined && !response.branchUpdate?.repoCreated) context.io.stderr(unrelatedHistory);
     return response;
   };
-  const { branchUpdate } = await withClient(options, context, commit, longCommandTimeoutMs);
+  const { branchUpdate } = await withRepository(relativePath, options, context, commit, longCommandTimeoutMs);
   const { commitId = "", branchCreated = false } = branchUpdate ?? {};
   context.io.stdout(options.json ? formatJson({ commit: commitId, branch: options.branch, branchCreated }) : `${commitId}\n`);
   return 0;
@@ -112,10 +109,8 @@ async function gitAuthorIdent(deps: Parameters<typeof gitOutput>[1]): Promise<st
 
 /** The commits of the branch and of HEAD, if there are any. */
 async function findTips(
-  client: CliClient,
-  repository: { readonly storageName: string; readonly relativePath: string },
+  { client, repository, signal }: RepositoryCall,
   branch: string,
-  signal: AbortSignal,
 ): Promise<{ readonly tip: string | undefined; readonly head: string | undefined }> {
   const ref = `refs/heads/${branch}`;
   const found = new Map<string, string>();
@@ -125,16 +120,7 @@ async function findTips(
   return { tip: found.get(ref), head: found.get("HEAD") };
 }
 
-async function hasFile(
-  client: CliClient,
-  at: {
-    readonly repository: { readonly storageName: string; readonly relativePath: string };
-    readonly revision: string;
-    readonly path: string;
-  },
-  signal: AbortSignal,
-): Promise<boolean> {
-  const { repository, revision, path } = at;
+async function hasFile({ client, repository, signal }: RepositoryCall, revision: string, path: string): Promise<boolean> {
   const request = { repository, revision: Buffer.from(revision), path: Buffer.from(path), limit: "1" };
   try {
     for await (const { type } of client.commit.treeEntry(request, { signal })) {

@@ -1,4 +1,4 @@
-import { CodedError, startDeadline } from "../../base/index.ts";
+import { CodedError, type RepositoryName, startDeadline } from "../../base/index.ts";
 import type { CliClient } from "../client.ts";
 import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
@@ -7,7 +7,7 @@ import { Progress } from "../progress.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
 import { pluralize } from "./pluralize.ts";
-import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { type RepoOptions, type RepositoryCall, resolveStorage, withRepository } from "./storage.ts";
 
 /** Options of `repo fsck`. */
 export interface FsckOptions extends RepoOptions {
@@ -37,11 +37,8 @@ export async function runRepoFsck(path: string | undefined, options: FsckOptions
   if ((path === undefined) !== (options.all === true)) throw new UsageError("give either a repository or --all");
   if (path === undefined) return await checkAll(options, context);
   const relativePath = checkRepositoryPath(path);
-  const checkOne = async (client: CliClient, signal: AbortSignal) => {
-    const { name: storageName } = await resolveStorage(options, client, signal);
-    return await check({ storageName, relativePath }, options, client, signal);
-  };
-  const report = await withClient(options, context, checkOne, longCommandTimeoutMs);
+  const checkOne = ({ client, repository, signal }: RepositoryCall) => check(repository, options, client, signal);
+  const report = await withRepository(relativePath, options, context, checkOne, longCommandTimeoutMs);
   context.io.stdout(options.json ? formatJson(report) : describe(report));
   return report.problems.length === 0 ? 0 : 1;
 }
@@ -104,12 +101,7 @@ async function allPaths(
   return { paths: [...paths], catalogError };
 }
 
-interface Repository {
-  readonly storageName: string;
-  readonly relativePath: string;
-}
-
-async function check(repository: Repository, options: FsckOptions, client: CliClient, signal: AbortSignal): Promise<Report> {
+async function check(repository: RepositoryName, options: FsckOptions, client: CliClient, signal: AbortSignal): Promise<Report> {
   const request = { repository, content: options.content ?? false, repair: options.repair ?? false };
   const { problems, repairs, repairedFiles, generations, artifacts } = await client.cluster.checkRepository(request, { signal });
   return { relative_path: repository.relativePath, problems, repairs, repaired_files: repairedFiles, generations, artifacts };
@@ -117,7 +109,7 @@ async function check(repository: Repository, options: FsckOptions, client: CliCl
 
 /** Undefined if the repository was removed after it was listed. */
 async function reportOfFailure(
-  repository: Repository,
+  repository: RepositoryName,
   error: unknown,
   client: CliClient,
   signal: AbortSignal,
@@ -129,7 +121,7 @@ async function reportOfFailure(
 }
 
 /** A removed repository keeps its records. One without any was lost. */
-async function hasHistory(repository: Repository, client: CliClient, signal: AbortSignal): Promise<boolean> {
+async function hasHistory(repository: RepositoryName, client: CliClient, signal: AbortSignal): Promise<boolean> {
   try {
     for await (const { changes } of client.cluster.listGenerations({ repository, limit: 1 }, { signal }))
       if (changes.length > 0) return true;

@@ -1,10 +1,9 @@
-import type { CliClient } from "../client.ts";
 import type { CliContext } from "../context.ts";
 import { formatBytes, formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
-import { longCommandTimeoutMs, withClient } from "../with-client.ts";
+import { longCommandTimeoutMs } from "../with-client.ts";
 import { pluralize } from "./pluralize.ts";
-import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { type RepoOptions, type RepositoryCall, withRepository } from "./storage.ts";
 
 /** Options of `repo gc`. */
 export interface GcOptions extends RepoOptions {
@@ -14,12 +13,10 @@ export interface GcOptions extends RepoOptions {
 /** Deletes what neither a repository nor its forks need any more. */
 export async function runRepoGc(path: string, options: GcOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(path);
-  const collect = async (client: CliClient, signal: AbortSignal) => {
-    const { name: storageName } = await resolveStorage(options, client, signal);
-    const request = { repository: { storageName, relativePath }, atOnce: options.now ?? false };
-    return await client.cluster.collectGarbage(request, { signal });
-  };
-  const { deletedFiles, deletedBytes, heldBackFiles, unaccountedFiles } = await withClient(options, context, collect, longCommandTimeoutMs);
+  const collect = ({ client, repository, signal }: RepositoryCall) =>
+    client.cluster.collectGarbage({ repository, atOnce: options.now ?? false }, { signal });
+  const collected = await withRepository(relativePath, options, context, collect, longCommandTimeoutMs);
+  const { deletedFiles, deletedBytes, heldBackFiles, unaccountedFiles } = collected;
   if (options.json) {
     const counts = { deleted_files: deletedFiles, deleted_bytes: Number(deletedBytes), held_back_files: heldBackFiles };
     context.io.stdout(formatJson({ relative_path: path, ...counts, unaccounted_files: unaccountedFiles }));

@@ -2,8 +2,7 @@ import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatJson, formatTable } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
-import { withClient } from "../with-client.ts";
-import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { type RepoOptions, withRepository } from "./storage.ts";
 import { loadTextDecoders } from "./text-decoders.ts";
 
 /** Options of `repo history`. */
@@ -30,10 +29,9 @@ export async function runRepoHistory(path: string, options: HistoryOptions, cont
     options.from === undefined ? 0 : parsePositiveInteger("--from", options.from),
   ];
   const decode = await loadTextDecoders();
-  const changes = await withClient(options, context, async (client, signal) => {
-    const { name: storageName } = await resolveStorage(options, client, signal);
+  const changes = await withRepository(relativePath, options, context, async ({ client, repository, signal }) => {
     const found: FormattedChange[] = [];
-    const request = { repository: { storageName, relativePath }, limit, from };
+    const request = { repository, limit, from };
     for await (const page of client.cluster.listGenerations(request, { signal })) {
       for (const { generation, writtenAtMs, kind, actor, node, refs, collected } of page.changes) {
         const moved = refs.map(({ name, oldOid, newOid }) => ({ name: decode.name(name), old: oldOid || null, new: newOid || null }));

@@ -2,23 +2,16 @@ import { CodedError } from "../../base/index.ts";
 import type { CliContext } from "../context.ts";
 import { formatBytes, formatJson, formatPairs } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
-import { withClient } from "../with-client.ts";
 import { formatPattern } from "./protection-options.ts";
 import { formatRepository } from "./repository-info.ts";
-import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { type RepoOptions, type RepositoryCall, withRepository } from "./storage.ts";
 import { loadTextDecoders } from "./text-decoders.ts";
 
 /** Prints the details of one repository. */
 export async function runRepoInfo(path: string, options: RepoOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(path);
-  const {
-    repository: info,
-    symbolicRefs,
-    protectedBranches,
-  } = await withClient(options, context, async (client, signal) => {
-    const { name: storageName } = await resolveStorage(options, client, signal);
-    return await client.cluster.getRepository({ repository: { storageName, relativePath } }, { signal });
-  });
+  const get = ({ client, repository, signal }: RepositoryCall) => client.cluster.getRepository({ repository }, { signal });
+  const { repository: info, symbolicRefs, protectedBranches } = await withRepository(relativePath, options, context, get);
   if (!info) throw new CodedError("protocol_error", "the node's response has no repository", { relativePath: path });
   const decode = await loadTextDecoders();
   const symbolicPairs = symbolicRefs.map(({ name, target }): [string, string] => [decode.name(name), decode.name(target)]);

@@ -2,8 +2,7 @@ import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatJson, formatTable } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
-import { withClient } from "../with-client.ts";
-import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { type RepoOptions, withRepository } from "./storage.ts";
 import { loadTextDecoders } from "./text-decoders.ts";
 
 /** Options of `repo log`. */
@@ -24,11 +23,10 @@ export async function runRepoLog(repo: string, revision: string, options: LogOpt
   const relativePath = checkRepositoryPath(repo);
   if (!/^[1-9][0-9]{0,3}$/.test(options.limit)) throw new UsageError("--limit must be a whole number from 1 to 9999");
   const decode = await loadTextDecoders();
-  const commits = await withClient(options, context, async (client, signal) => {
-    const { name: storageName } = await resolveStorage(options, client, signal);
+  const commits = await withRepository(relativePath, options, context, async ({ client, repository, signal }) => {
     const found: FormattedCommit[] = [];
     const request = {
-      repository: { storageName, relativePath },
+      repository,
       revision: Buffer.from(revision),
       limit: Number(options.limit),
       paths: options.path === undefined ? [] : [Buffer.from(options.path)],

@@ -1,12 +1,11 @@
-import type { CliClient } from "../client.ts";
 import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
-import { longCommandTimeoutMs, withClient } from "../with-client.ts";
+import { longCommandTimeoutMs } from "../with-client.ts";
 import { confirm } from "./confirm.ts";
 import { pluralize } from "./pluralize.ts";
-import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { type RepoOptions, type RepositoryCall, withRepository } from "./storage.ts";
 
 /** Options of `repo purge`. */
 export interface PurgeOptions extends RepoOptions {
@@ -26,12 +25,9 @@ export async function runRepoPurge(path: string, objects: string[], options: Pur
     io.stderr("gitaly: nothing purged\n");
     return 1;
   }
-  const purge = async (client: CliClient, signal: AbortSignal) => {
-    const { name: storageName } = await resolveStorage(options, client, signal);
-    const request = { repository: { storageName, relativePath }, objects, lfsObjects };
-    return await client.cluster.purgeObjects(request, { signal });
-  };
-  const { deletedFiles, notFound, holders, problems } = await withClient(options, context, purge, longCommandTimeoutMs);
+  const purge = ({ client, repository, signal }: RepositoryCall) =>
+    client.cluster.purgeObjects({ repository, objects, lfsObjects }, { signal });
+  const { deletedFiles, notFound, holders, problems } = await withRepository(relativePath, options, context, purge, longCommandTimeoutMs);
   const complete = holders.length + problems.length === 0;
   if (options.json) {
     io.stdout(formatJson({ relative_path: path, complete, deleted_files: deletedFiles, not_found: notFound, holders, problems }));

@@ -1,10 +1,9 @@
-import type { CliClient } from "../client.ts";
 import type { CliContext } from "../context.ts";
 import { formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
-import { longCommandTimeoutMs, withClient } from "../with-client.ts";
+import { longCommandTimeoutMs } from "../with-client.ts";
 import { confirm } from "./confirm.ts";
-import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { type RepoOptions, type RepositoryCall, withRepository } from "./storage.ts";
 
 /** Options of `repo rm`. */
 export interface RemoveOptions extends RepoOptions {
@@ -19,12 +18,9 @@ export async function runRepoRemove(path: string, options: RemoveOptions, contex
     io.stderr("gitaly: nothing removed\n");
     return 1;
   }
-  const remove = async (client: CliClient, signal: AbortSignal) => {
-    const { name: storageName } = await resolveStorage(options, client, signal);
-    await client.repository.removeRepository({ repository: { storageName, relativePath } }, { signal });
-  };
+  const remove = ({ client, repository, signal }: RepositoryCall) => client.repository.removeRepository({ repository }, { signal });
   // A removal past a damaged record waits for the read leases to end.
-  await withClient(options, context, remove, longCommandTimeoutMs);
+  await withRepository(relativePath, options, context, remove, longCommandTimeoutMs);
   io.stdout(options.json ? formatJson({ relative_path: path, removed: true }) : `removed ${plain(path)}\n`);
   return 0;
 }

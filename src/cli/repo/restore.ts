@@ -1,10 +1,9 @@
-import type { CliClient } from "../client.ts";
 import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
-import { longCommandTimeoutMs, withClient } from "../with-client.ts";
-import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { longCommandTimeoutMs } from "../with-client.ts";
+import { type RepoOptions, type RepositoryCall, withRepository } from "./storage.ts";
 
 /** Options of `repo restore`. */
 export interface RestoreOptions extends RepoOptions {
@@ -17,14 +16,9 @@ export async function runRepoRestore(path: string, options: RestoreOptions, cont
   if (!/^[1-9][0-9]{0,14}$/.test(options.generation)) {
     throw new UsageError("--generation must be a whole number from 1", "gitaly repo history lists them");
   }
-  const restore = async (client: CliClient, signal: AbortSignal) => {
-    const { name: storageName } = await resolveStorage(options, client, signal);
-    return await client.cluster.restoreRepository(
-      { repository: { storageName, relativePath }, generation: options.generation },
-      { signal },
-    );
-  };
-  const generation = Number((await withClient(options, context, restore, longCommandTimeoutMs)).generation);
+  const restore = ({ client, repository, signal }: RepositoryCall) =>
+    client.cluster.restoreRepository({ repository, generation: options.generation }, { signal });
+  const generation = Number((await withRepository(relativePath, options, context, restore, longCommandTimeoutMs)).generation);
   const text = `${plain(path)} has the refs of generation ${options.generation} again; this is generation ${generation}\n`;
   context.io.stdout(options.json ? formatJson({ relative_path: path, restored: Number(options.generation), generation }) : text);
   return 0;

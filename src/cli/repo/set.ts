@@ -1,13 +1,11 @@
-import type { CliClient } from "../client.ts";
 import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
-import { withClient } from "../with-client.ts";
 import { checkLifetime } from "./lifetime-option.ts";
 import { describePlacement, type PlacementOptions, placementChange } from "./placement-options.ts";
 import { formatPattern, type ProtectionOptions, type ProtectionPatterns, protectionChange } from "./protection-options.ts";
-import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { type RepoOptions, type RepositoryCall, withRepository } from "./storage.ts";
 
 /** Options of `repo set`. */
 export interface SetOptions extends RepoOptions, PlacementOptions, ProtectionOptions {
@@ -20,12 +18,6 @@ export interface SetOptions extends RepoOptions, PlacementOptions, ProtectionOpt
 interface Changed {
   readonly json: Readonly<Record<string, unknown>>;
   readonly line: string;
-}
-
-interface RepositoryCall {
-  readonly client: CliClient;
-  readonly repository: { readonly storageName: string; readonly relativePath: string };
-  readonly signal: AbortSignal;
 }
 
 /** Changes settings of a repository: the branch that HEAD names, a symbolic ref, its protected branches, where it is served, and when it is removed. */
@@ -45,8 +37,7 @@ export async function runRepoSet(path: string, options: SetOptions, context: Cli
   }
   const { clock } = context.deps;
   const expiresAtMs = expires === undefined ? undefined : expires === "never" ? 0 : clock.now() + checkLifetime(expires);
-  const changed = await withClient(options, context, async (client, signal) => {
-    const call = { client, repository: { storageName: (await resolveStorage(options, client, signal)).name, relativePath }, signal };
+  const changed = await withRepository(relativePath, options, context, async (call) => {
     // These two come first: a cluster may refuse them, and then nothing else is changed.
     const placed = placement === undefined ? [] : [await setPlacement(call, placement)];
     const protectedBranches = protection === undefined ? [] : [await setProtection(call, protection)];

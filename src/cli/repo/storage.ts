@@ -1,6 +1,7 @@
-import { defaultStorageName } from "../../base/index.ts";
+import { defaultStorageName, type RepositoryName } from "../../base/index.ts";
 import type { CliClient } from "../client.ts";
-import type { AddrOptions } from "../with-client.ts";
+import type { CliContext } from "../context.ts";
+import { type AddrOptions, withClient } from "../with-client.ts";
 
 /** Options of every `repo` command. */
 export interface RepoOptions extends AddrOptions {
@@ -23,4 +24,26 @@ export async function resolveStorage({ storage }: Partial<RepoOptions>, client: 
   const name = storage ?? storages[0]?.name ?? defaultStorageName;
   const httpUrl = storages.find((each) => each.name === name)?.httpUrl ?? "";
   return { name, httpUrl, scopeId: clusterId || `${node}/${name}` };
+}
+
+/** What a request about one repository needs. */
+export interface RepositoryCall {
+  readonly client: CliClient;
+  readonly repository: RepositoryName;
+  readonly signal: AbortSignal;
+}
+
+/** Like `withClient`, for a repository in the storage that the options name. */
+export async function withRepository<T>(
+  relativePath: string,
+  options: RepoOptions,
+  context: CliContext,
+  fn: (call: RepositoryCall) => Promise<T>,
+  timeoutMs?: number,
+): Promise<T> {
+  const work = async (client: CliClient, signal: AbortSignal) => {
+    const { name: storageName } = await resolveStorage(options, client, signal);
+    return await fn({ client, repository: { storageName, relativePath }, signal });
+  };
+  return await withClient(options, context, work, timeoutMs);
 }

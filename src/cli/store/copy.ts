@@ -1,12 +1,12 @@
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { expandPath } from "../../base/index.ts";
 import type { CliContext, CliCopyCounts, CliIo } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatBytes, formatJson, formatPairs, plain } from "../output.ts";
 import type { Stage } from "../progress.ts";
 import { pluralize } from "../repo/pluralize.ts";
 import { runUntilStopped } from "../run-until-stopped.ts";
+import { userPath } from "../user-files.ts";
 
 /** Options of `store copy`. */
 export interface CopyOptions {
@@ -52,9 +52,7 @@ function storeUrl(name: string, argument: string, { io, deps }: CliContext): str
 /** A bare `name/prefix` is no path, because it could also mean a bucket. */
 function withPathAsUrl(argument: string, io: CliIo): string {
   if (!/^([/~$]|\.\.?(\/|$))/.test(argument)) return argument;
-  const expanded = expandPath(argument, io);
-  if ("problem" in expanded) throw new UsageError(expanded.problem);
-  return pathToFileURL(resolve(io.cwd, expanded.path)).href;
+  return pathToFileURL(resolve(io.cwd, userPath(argument, io))).href;
 }
 
 function summary({ copied, copiedBytes, deleted, damaged }: CliCopyCounts, complete: boolean): string {

@@ -1,9 +1,9 @@
 import type { CliContext } from "../context.ts";
 import { formatJson } from "../output.ts";
 import { checkLifetime } from "../repo/lifetime-option.ts";
-import { resolveStorage } from "../repo/storage.ts";
+import { withRepository } from "../repo/storage.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
-import { type AddrOptions, withClient } from "../with-client.ts";
+import type { AddrOptions } from "../with-client.ts";
 
 /** Options of `token create`. */
 export interface CreateTokenOptions extends AddrOptions {
@@ -15,9 +15,8 @@ export interface CreateTokenOptions extends AddrOptions {
 export async function runTokenCreate(path: string, options: CreateTokenOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(path);
   const lifetimeMs = String(checkLifetime(options.expires));
-  const { token, expiresAtMs } = await withClient(options, context, async (client, signal) => {
-    const { name: storageName } = await resolveStorage(options, client, signal);
-    const request = { repository: { storageName, relativePath }, write: options.write === true, lifetimeMs };
+  const { token, expiresAtMs } = await withRepository(relativePath, options, context, async ({ client, repository, signal }) => {
+    const request = { repository, write: options.write === true, lifetimeMs };
     return await client.cluster.createRepositoryToken(request, { signal });
   });
   const json = { relative_path: path, write: options.write === true, expires_at: new Date(Number(expiresAtMs)).toISOString(), token };

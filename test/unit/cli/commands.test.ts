@@ -117,7 +117,10 @@ test("the repo commands work on the storage that --storage names, else on the no
         yield { repositories: [], paginationCursor: null };
       },
     },
-    repository: { createRepository: note, removeRepository: note },
+    repository: {
+      createRepository: (request) => note(request).then(() => ({})),
+      removeRepository: (request) => note(request).then(() => ({})),
+    },
   });
   const commands = ["repo create r", "repo info r", "repo set r --default-branch b", "repo rm r --yes", "repo list"];
   for (const command of commands) expect(await runFakeCli(command, { deps: { connect } })).toMatchObject({ code: 0, stderr: "" });

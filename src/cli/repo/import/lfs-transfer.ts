@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { CodedError, errnoOf } from "../../../base/index.ts";
+import { CodedError, undefinedIfNotFound } from "../../../base/index.ts";
 import type { SourcePointer } from "./lfs-pointers.ts";
 import type { Problem, Tally } from "./outcome.ts";
 import type { LocalLfsObjects, OpenSource } from "./source.ts";
@@ -80,9 +80,7 @@ async function transferOne(
 async function findFile(directories: readonly string[], oid: string): Promise<{ path: string; sizeBytes: number } | undefined> {
   for (const directory of directories) {
     const path = join(directory, oid.slice(0, 2), oid.slice(2, 4), oid);
-    const found = await stat(path).catch((error: unknown) => {
-      if (errnoOf(error) !== "ENOENT" && errnoOf(error) !== "ENOTDIR") throw error;
-    });
+    const found = await stat(path).catch(undefinedIfNotFound);
     if (found?.isFile()) return { path, sizeBytes: found.size };
   }
   return undefined;
