@@ -10,7 +10,7 @@ import {
   RecordChain,
   type RepositoryStorage,
 } from "../storage/index.ts";
-import type { DirectLfsStore, LfsStore, OpenLfsStore } from "./lfs-store.ts";
+import type { DirectLfsStore, OpenLfsStore } from "./lfs-store.ts";
 
 export interface PoolLfsStoresOptions {
   /** Whether clients may reach the store through signed URLs, if it has them. */
@@ -34,7 +34,7 @@ export function poolLfsStores(options: PoolLfsStoresOptions, deps: PoolLfsStores
       : newestForClient(deps.storage, relativePath, signal));
     if (!incarnation) return undefined;
     const { store } = deps;
-    const lfsStore: LfsStore = {
+    return {
       id: incarnation.repoId,
       store,
       locks: new RecordChain(lfsLocksPrefix(incarnation), deps),
@@ -51,7 +51,6 @@ export function poolLfsStores(options: PoolLfsStoresOptions, deps: PoolLfsStores
         await lfsObjects.accept(incarnation, oid, signal);
       },
     };
-    return lfsStore;
   };
 }
 

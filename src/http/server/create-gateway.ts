@@ -90,7 +90,7 @@ class HttpGateway implements Gateway {
     this.#relay = new Relay(options, deps, this.#exchanges);
     this.#forwarder = new Forwarder(options, deps, this.#exchanges, this.#relay);
     this.#admission = new Admission(options, deps, this.#exchanges);
-    this.#web = new WebHandler(options, deps, this.#exchanges, this.#forwarder, this.#admission);
+    this.#web = new WebHandler(deps, this.#exchanges, this.#forwarder, this.#admission);
     this.#app = fastify({
       // No route has a schema, and the default compilers are slow to load.
       schemaController: { compilersFactory: { buildValidator: noSchemas, buildSerializer: noSchemas } },
@@ -157,9 +157,9 @@ class HttpGateway implements Gateway {
     });
     this.#addNodeRoutes();
     await this.#deps.extraRoutes?.(app);
-    const git = new GitHandler(this.#options, this.#deps, this.#exchanges, this.#forwarder, this.#admission);
-    const lfs = new LfsHandler(this.#options, this.#deps, this.#exchanges, this.#forwarder, this.#admission);
-    const objects = new ObjectHandler(this.#options, this.#deps, this.#exchanges);
+    const git = new GitHandler(this.#deps, this.#exchanges, this.#forwarder, this.#admission);
+    const lfs = new LfsHandler(this.#deps, this.#exchanges, this.#forwarder, this.#admission);
+    const objects = new ObjectHandler(this.#deps, this.#exchanges);
     const { tracer } = this.#deps;
     const handlers = [
       [gitRoute, git],

@@ -6,7 +6,7 @@ import type { Client } from "./client.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 import { type HttpError, httpError } from "./http-error.ts";
 import { requestBody } from "./request-body.ts";
-import { sendText } from "./send-response.ts";
+import { type SendOptions, sendResponse, sendText } from "./send-response.ts";
 
 /** The metrics that the gateway writes. */
 interface GatewayMetrics {
@@ -73,11 +73,11 @@ export class Exchanges {
 
   /** Runs one request. `serve` responds to it, and never rejects. */
   run(
-    { request, response, client }: Pick<Exchange, "request" | "response" | "client">,
+    incoming: Pick<Exchange, "request" | "response" | "client">,
     lastOnConnection: boolean,
     serve: (exchange: Exchange) => Promise<void>,
   ): Promise<void> {
-    const running = this.#run({ request, response, client }, lastOnConnection, serve).finally(() => this.#running.delete(running));
+    const running = this.#run(incoming, lastOnConnection, serve).finally(() => this.#running.delete(running));
     this.#running.add(running);
     return running;
   }
@@ -125,6 +125,19 @@ export class Exchanges {
   /** The body of a request, inflated if it is compressed. */
   body({ request, onIdle }: Exchange): AsyncIterable<Uint8Array> {
     return requestBody(request, { ...this.#options, onIdle }, this.#deps.clock);
+  }
+
+  /** Streams the body of a response, and counts its bytes. See `sendResponse`. */
+  async send(
+    { response, signal, onIdle }: Exchange,
+    headers: Exchange["headers"],
+    chunks: AsyncIterable<Uint8Array>,
+    options: Pick<SendOptions, "status" | "trailers">,
+  ): Promise<void> {
+    const { idleTimeoutMs } = this.#options;
+    this.metrics.sentBytes.add(
+      await sendResponse(response, headers, chunks, { ...options, idleTimeoutMs, onIdle, signal }, this.#deps.clock),
+    );
   }
 
   /** Ends a request that failed: with an error response if that is still possible, else by closing the connection. Never rejects. */

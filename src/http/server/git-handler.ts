@@ -5,10 +5,10 @@ import { gitNames, localRead, type RoutePolicy, readPolicy, writePolicy } from "
 import type { Admission } from "./admission.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { Forwarder } from "./forwarder.ts";
-import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
+import type { GatewayDeps } from "./gateway-options.ts";
 import type { HttpError } from "./http-error.ts";
 import { parseRepositoryUrl, type RepositoryUrl } from "./repository-url.ts";
-import { type SendOptions, sendResponse, sendText } from "./send-response.ts";
+import { type SendOptions, sendText } from "./send-response.ts";
 
 const advertisementPolicies: Readonly<Record<GitService, RoutePolicy>> = {
   "git-upload-pack": readPolicy("SmartHTTPService/InfoRefsUploadPack"),
@@ -21,14 +21,12 @@ const transferPolicies: Readonly<Record<GitService, RoutePolicy>> = {
 
 /** Serves git's smart HTTP requests, or forwards them to an owner of the repository. */
 export class GitHandler {
-  readonly #options: GatewayOptions;
   readonly #deps: GatewayDeps;
   readonly #exchanges: Exchanges;
   readonly #forwarder: Forwarder;
   readonly #admission: Admission;
 
-  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges, forwarder: Forwarder, admission: Admission) {
-    this.#options = options;
+  constructor(deps: GatewayDeps, exchanges: Exchanges, forwarder: Forwarder, admission: Admission) {
     this.#deps = deps;
     this.#exchanges = exchanges;
     this.#forwarder = forwarder;
@@ -89,10 +87,8 @@ export class GitHandler {
     chunks: AsyncIterable<Uint8Array>,
     trailers: SendOptions["trailers"] = undefined,
   ): Promise<void> {
-    const { response, signal, onIdle } = exchange;
     const headers = { ...exchange.headers, "Content-Type": contentType, ...(trailers && { Trailer: consistencyHeader }) };
-    const options = { idleTimeoutMs: this.#options.idleTimeoutMs, onIdle, signal, ...(trailers && { trailers }) };
-    this.#exchanges.metrics.sentBytes.add(await sendResponse(response, headers, chunks, options, this.#deps.clock));
+    await this.#exchanges.send(exchange, headers, chunks, trailers ? { trailers } : {});
   }
 }
 

@@ -15,7 +15,7 @@ import type { Admission } from "./admission.ts";
 import { asSentBy } from "./client.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { Forwarder } from "./forwarder.ts";
-import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
+import type { GatewayDeps } from "./gateway-options.ts";
 import { type LfsUrl, parseLfsUrl } from "./repository-url.ts";
 import { sendFile, unsatisfiedRangeHeader } from "./send-file.ts";
 
@@ -49,7 +49,6 @@ export const lfsMediaType = "application/vnd.git-lfs+json";
 
 /** Serves the Git LFS API. Every node in the ring serves every repository, since LFS objects are not on its disk. */
 export class LfsHandler {
-  readonly #options: GatewayOptions;
   readonly #deps: GatewayDeps;
   readonly #exchanges: Exchanges;
   readonly #forwarder: Forwarder;
@@ -67,8 +66,7 @@ export class LfsHandler {
     { method: "POST", resource: /^locks\/([\w-]{1,64})\/unlock$/, access: "write", serve: (call, [id = ""]) => this.#unlock(call, id) },
   ];
 
-  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges, forwarder: Forwarder, admission: Admission) {
-    this.#options = options;
+  constructor(deps: GatewayDeps, exchanges: Exchanges, forwarder: Forwarder, admission: Admission) {
     this.#deps = deps;
     this.#exchanges = exchanges;
     this.#forwarder = forwarder;
@@ -133,10 +131,8 @@ export class LfsHandler {
 
   async #download({ exchange, name, lfs }: Call, oid: string): Promise<void> {
     const file = await lfs.open(name, oid, exchange.signal);
-    const sentBytes = await sendFile(exchange, file, oid, this.#options.idleTimeoutMs, this.#deps.clock);
-    if (sentBytes === undefined)
-      sendJson(exchange, 416, { message: "the range starts beyond the end of the file" }, unsatisfiedRangeHeader(file.sizeBytes));
-    else this.#exchanges.metrics.sentBytes.add(sentBytes);
+    if (await sendFile(this.#exchanges, exchange, file, oid)) return;
+    sendJson(exchange, 416, { message: "the range starts beyond the end of the file" }, unsatisfiedRangeHeader(file.sizeBytes));
   }
 
   async #upload({ exchange, name, lfs }: Call, pointer: Pointer): Promise<void> {
@@ -211,10 +207,8 @@ async function* counted(body: AsyncIterable<Uint8Array>, memory: MemoryReservati
 
 /** Status codes that git-lfs handles specially. */
 function statusOf(error: unknown): number | undefined {
-  if (!CodedError.is(error, "limit_exceeded")) return undefined;
   // It shows the message instead of "fatal error".
-  if (error.fields["errno"] !== undefined) return 507;
-  return undefined;
+  return CodedError.is(error, "limit_exceeded") && error.fields["errno"] !== undefined ? 507 : undefined;
 }
 
 const uploadResource = /^uploads\/([0-9a-f]{64})\/(\d{1,15})$/;

@@ -1,6 +1,6 @@
 import { CodedError } from "../../base/index.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
-import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
+import type { GatewayDeps } from "./gateway-options.ts";
 import { splitTarget } from "./repository-url.ts";
 import { sendFile, unsatisfiedRangeHeader } from "./send-file.ts";
 import { sendText } from "./send-response.ts";
@@ -10,12 +10,10 @@ export const objectRoute = "/-/objects/*";
 
 /** Serves objects from a store that clients cannot reach directly. The signed URL names the object and authorizes the read. */
 export class ObjectHandler {
-  readonly #options: GatewayOptions;
   readonly #deps: GatewayDeps;
   readonly #exchanges: Exchanges;
 
-  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges) {
-    this.#options = options;
+  constructor(deps: GatewayDeps, exchanges: Exchanges) {
     this.#deps = deps;
     this.#exchanges = exchanges;
   }
@@ -24,14 +22,12 @@ export class ObjectHandler {
   async serve(target: string, exchange: Exchange): Promise<void> {
     exchange.labels = { route: "objects" };
     if (exchange.request.method !== "GET") return sendText(exchange, 405, "method not allowed", { Allow: "GET" });
-    const { openObject, clock } = this.#deps;
+    const { openObject } = this.#deps;
     if (!openObject) throw new CodedError("not_found", "not found");
     const { rawPath, query } = splitTarget(target);
     const file = await openObject(rawPath, new URLSearchParams(query), exchange.signal);
     using _permit = await this.#exchanges.acquirePermit(exchange);
-    const sentBytes = await sendFile(exchange, file, rawPath.slice(rawPath.lastIndexOf("/") + 1), this.#options.idleTimeoutMs, clock);
-    if (sentBytes === undefined)
-      sendText(exchange, 416, "the range starts beyond the end of the object", unsatisfiedRangeHeader(file.sizeBytes));
-    else this.#exchanges.metrics.sentBytes.add(sentBytes);
+    const isSent = await sendFile(this.#exchanges, exchange, file, rawPath.slice(rawPath.lastIndexOf("/") + 1));
+    if (!isSent) sendText(exchange, 416, "the range starts beyond the end of the object", unsatisfiedRangeHeader(file.sizeBytes));
   }
 }

@@ -1,28 +1,13 @@
 import type { IncomingHttpHeaders } from "node:http";
 import { finished } from "node:stream/promises";
-import { abortable, type Clock, CodedError, linkSignals, Semaphore, sharedAbortController, startDeadline } from "../../base/index.ts";
-import type { ClientTls } from "../../network/index.ts";
-import type { Logger, Tracer } from "../../observability/index.ts";
-import { isGone, type MemberView } from "../../routing/index.ts";
+import { abortable, CodedError, linkSignals, Semaphore, sharedAbortController, startDeadline } from "../../base/index.ts";
+import { isGone } from "../../routing/index.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
+import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 import { type OwnerCall, OwnerConnections } from "./owner-call.ts";
 import type { Owner } from "./owner-urls.ts";
 import { ownerUrl } from "./repository-url.ts";
 import { watchTransfer } from "./watch-transfer.ts";
-
-export interface RelayOptions {
-  readonly idleTimeoutMs: number;
-  /** Maximum concurrent relayed requests. This node serves further ones itself. */
-  readonly maxRequests: number;
-}
-
-interface RelayDeps {
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly tracer?: Tracer | undefined;
-  readonly view: () => MemberView;
-  readonly tls?: () => ClientTls;
-}
 
 /** A request as relayed to an owner. */
 export interface RelayedRequest {
@@ -52,14 +37,17 @@ const responseHeaders = [
 
 /** Relays requests to the repository's owners and their responses back to the clients, with backpressure. */
 export class Relay implements Disposable {
-  readonly #options: RelayOptions;
-  readonly #deps: RelayDeps;
+  readonly #options: GatewayOptions;
+  readonly #deps: GatewayDeps;
   readonly #exchanges: Exchanges;
   readonly #connections: OwnerConnections;
-  /** Separate from the permits of locally served requests: two nodes that wait for each other's permits would deadlock. */
+  /**
+   * Without one, this node serves the request itself. Separate from the permits of locally served requests: two nodes that wait for each
+   * other's permits would deadlock.
+   */
   readonly #permits: Semaphore;
 
-  constructor(options: RelayOptions, deps: RelayDeps, exchanges: Exchanges) {
+  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges) {
     this.#options = options;
     this.#deps = deps;
     this.#exchanges = exchanges;

@@ -1,24 +1,17 @@
-import { type Clock, CodedError } from "../../base/index.ts";
+import { CodedError } from "../../base/index.ts";
 import { parseRange, type StoredFile } from "../site/index.ts";
-import type { Exchange } from "./exchanges.ts";
-import { sendResponse } from "./send-response.ts";
+import type { Exchange, Exchanges } from "./exchanges.ts";
 
 /**
- * Sends a file, or the range that the request's `Range` header names. `etag` identifies the content. Resolves with the number of bytes
- * sent. Sends nothing and resolves with undefined if the range is unsatisfiable.
+ * Sends a file, or the range that the request's `Range` header names. `etag` identifies the content. Sends nothing and resolves with
+ * false if the range is unsatisfiable.
  */
-export async function sendFile(
-  { request, response, headers, signal, onIdle }: Exchange,
-  { sizeBytes, read }: StoredFile,
-  etag: string,
-  idleTimeoutMs: number,
-  clock: Clock,
-): Promise<number | undefined> {
-  const range = parseRange(request.headers.range, sizeBytes);
-  if (range === "outside") return undefined;
+export async function sendFile(exchanges: Exchanges, exchange: Exchange, { sizeBytes, read }: StoredFile, etag: string): Promise<boolean> {
+  const range = parseRange(exchange.request.headers.range, sizeBytes);
+  if (range === "outside") return false;
   const { from, to } = range ?? { from: 0, to: sizeBytes };
   const responseHeaders = {
-    ...headers,
+    ...exchange.headers,
     "Content-Type": "application/octet-stream",
     "X-Content-Type-Options": "nosniff",
     "Content-Length": String(to - from),
@@ -27,8 +20,8 @@ export async function sendFile(
     ...(range ? { "Content-Range": `bytes ${from}-${to - 1}/${sizeBytes}` } : {}),
   };
   await using stream = sizeBytes === 0 ? undefined : await read({ from, to });
-  const options = { status: range ? 206 : 200, idleTimeoutMs, onIdle, signal };
-  return await sendResponse(response, responseHeaders, checkLength(stream?.body ?? [], to - from), options, clock);
+  await exchanges.send(exchange, responseHeaders, checkLength(stream?.body ?? [], to - from), { status: range ? 206 : 200 });
+  return true;
 }
 
 /** The `Content-Range` header of a 416 response. */

@@ -5,8 +5,7 @@ import type { Admission, HttpTarget } from "./admission.ts";
 import { asSentBy } from "./client.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { Forwarder } from "./forwarder.ts";
-import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
-import { sendResponse } from "./send-response.ts";
+import type { GatewayDeps } from "./gateway-options.ts";
 import { parseCloneUrl, parseWebUrl, type WebUrl } from "./web-url.ts";
 
 interface RouteMatch {
@@ -24,14 +23,12 @@ const securityHeaders = {
 
 /** Serves pages and the JSON API, or forwards the request to an owner of the repository. */
 export class WebHandler {
-  readonly #options: GatewayOptions;
   readonly #deps: GatewayDeps;
   readonly #exchanges: Exchanges;
   readonly #forwarder: Forwarder;
   readonly #admission: Admission;
 
-  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges, forwarder: Forwarder, admission: Admission) {
-    this.#options = options;
+  constructor(deps: GatewayDeps, exchanges: Exchanges, forwarder: Forwarder, admission: Admission) {
     this.#deps = deps;
     this.#exchanges = exchanges;
     this.#forwarder = forwarder;
@@ -143,7 +140,7 @@ export class WebHandler {
   }
 
   async #send({ status = 200, headers = {}, body }: WebResponse, exchange: Exchange): Promise<void> {
-    const { request, response, signal, onIdle } = exchange;
+    const { request, response } = exchange;
     const responseHeaders = { ...exchange.headers, ...securityHeaders, ...headers };
     if (typeof body === "string" || body instanceof Uint8Array) {
       const bytes = typeof body === "string" ? Buffer.from(body) : body;
@@ -153,8 +150,7 @@ export class WebHandler {
       return;
     }
     const chunks = request.method === "HEAD" ? discardChunks(body) : body;
-    const options = { status, idleTimeoutMs: this.#options.idleTimeoutMs, onIdle, signal };
-    this.#exchanges.metrics.sentBytes.add(await sendResponse(response, responseHeaders, chunks, options, this.#deps.clock));
+    await this.#exchanges.send(exchange, responseHeaders, chunks, { status });
   }
 }
 

@@ -4,11 +4,11 @@ import { treeOid } from "../../../git/index.ts";
 import { type ChangedFile, changedFiles, mergeBase, qualifyRevision, streamRawDiff } from "../../../operations/read/index.ts";
 import { readPolicy } from "../../../policy/admission/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { decodeBytes } from "../../site/index.ts";
+import { decodeBytes, responseFrom } from "../../site/index.ts";
 import { ApiError } from "../api-error.ts";
 import { operation } from "../operation.ts";
 import { decodeCursor, encodeCursor, pageHeaders, pageQuery, pageResponse, twoObjectCursor } from "../page.ts";
-import { parseRevisionAndPath, type RevisionAndPath } from "../revision-and-path.ts";
+import { parseRevisionAndPath } from "../revision-and-path.ts";
 import { oidSchema } from "../schemas/commit.ts";
 import { formatMode } from "../schemas/entry.ts";
 import { formatText, textSchema } from "../schemas/text.ts";
@@ -82,24 +82,13 @@ export const diff = operation({
   summary: "Get a diff, as `git diff` prints it",
   description: rangeDoc,
   responses: { 200: { meaning: "A patch for `git apply`." } },
-  serve: async (request, deps) => {
-    const version = await openForRead(deps, request.repository, request);
-    try {
+  serve: async (request, deps) =>
+    await responseFrom(await openForRead(deps, request.repository, request), async (version) => {
       const trees = await treesOf(version, request.rest, request.signal);
       const headers = { "Content-Type": "text/plain", "X-Content-Type-Options": "nosniff" };
-      return { headers, body: patchOf(version, trees, request.signal) };
-    } catch (error) {
-      await version[Symbol.asyncDispose]();
-      throw error;
-    }
-  },
+      return { headers, body: streamRawDiff(version, { ...trees, ...pathsOf(trees) }, request.signal) };
+    }),
 });
-
-/** Streams the whole patch, then closes the version. */
-async function* patchOf(opened: RepositoryVersion, trees: ComparedTrees, signal: AbortSignal): AsyncGenerator<Uint8Array> {
-  await using version = opened;
-  yield* streamRawDiff(version, { ...trees, ...pathsOf(trees) }, signal);
-}
 
 function pathsOf({ path }: ComparedTrees): { readonly paths?: readonly string[] } {
   return path === "" ? {} : { paths: [`:(literal)${path}`] };
@@ -120,22 +109,22 @@ function formatChange(file: ChangedFile): z.input<typeof changeSchema> {
 /** Parses the undecoded `{range}/{path}` of a URL and resolves the trees. Dots encoded as `%2E` belong to a name. Errors: `ApiError`. */
 async function treesOf(version: RepositoryVersion, raw: string, signal: AbortSignal): Promise<ComparedTrees> {
   const [, from, dots, to = ""] = /^(.*?)(\.{2,3})(.*)$/s.exec(raw) ?? [];
-  const treeAt = (location: RevisionAndPath) => treeOidAt(version, location.revision, signal);
+  const treeAt = (revision: ByteString) => treeOidAt(version, revision, signal);
   if (from === undefined) {
     const location = parseRevisionAndPath(version, raw);
     const { oid } = await commitAt(version, location.revision, signal);
     const parent = await version.describeObject(`${oid}^`, { as: "tree" }, signal);
     const oldTree = parent?.oid ?? treeOid(new Uint8Array(), version.objectFormat);
-    return { oldTree, newTree: await treeAt({ revision: oid, path: "" }), path: location.path };
+    return { oldTree, newTree: await treeAt(oid), path: location.path };
   }
   const old = qualifyRevision(version, decodeBytes(from) || "HEAD");
   const location = parseRevisionAndPath(version, to === "" ? "HEAD" : to);
-  const newTree = await treeAt({ ...location, path: "" });
-  if (dots === "..") return { oldTree: await treeAt({ revision: old, path: "" }), newTree, path: location.path };
+  const newTree = await treeAt(location.revision);
+  if (dots === "..") return { oldTree: await treeAt(old), newTree, path: location.path };
   const commits = [(await commitAt(version, old, signal)).oid, (await commitAt(version, location.revision, signal)).oid];
   const base = await mergeBase(version, commits, signal);
   if (base === undefined) throw new ApiError(404, "the revisions have no merge base; use `..` instead of `...` to compare them directly");
-  return { oldTree: await treeAt({ revision: base, path: "" }), newTree, path: location.path };
+  return { oldTree: await treeAt(base), newTree, path: location.path };
 }
 
 /** Resolves a revision to a tree id. Errors: `ApiError`. */

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import type { ByteString } from "../../../base/index.ts";
+import type { PathEntry } from "../../../operations/read/index.ts";
 import { oidSchema } from "./commit.ts";
 import { formatText, textSchema } from "./text.ts";
 
@@ -13,15 +13,8 @@ export const entrySchema = z
   })
   .meta({ id: "Entry", description: "A file, directory or submodule." });
 
-interface Entry {
-  readonly path: ByteString;
-  readonly mode: number;
-  readonly type: "blob" | "tree" | "commit";
-  readonly oid: string;
-}
-
 /** Formats a tree entry for a response. */
-export function formatEntry({ path, type, mode, oid }: Entry): z.input<typeof entrySchema> {
+export function formatEntry({ path, type, mode, oid }: PathEntry): z.input<typeof entrySchema> {
   return { ...formatText("path", path), type, mode: formatMode(mode), id: oid };
 }
 

@@ -24,12 +24,10 @@ export function textSchema<N extends string>(
 }
 
 /** A request may send base64 bytes instead of the text. */
-interface TextInput<N extends string> {
-  readonly text: { readonly [K in N | `${N}_base64`]: z.ZodOptional<z.ZodString> };
-}
+type TextInput<N extends string> = { readonly [K in N | `${N}_base64`]: z.ZodOptional<z.ZodString> };
 
 /** The schema of a text field in a request. */
-export function textInputSchema<N extends string>(name: N, description: string, maxLength: number): TextInput<N>["text"] {
+export function textInputSchema<N extends string>(name: N, description: string, maxLength: number): TextInput<N> {
   const maxEncodedLength = Math.min(Math.ceil(maxLength / 3) * 4, Number.MAX_SAFE_INTEGER);
   const base64 = z
     .string()
@@ -38,7 +36,7 @@ export function textInputSchema<N extends string>(name: N, description: string, 
   return {
     [name]: z.string().max(maxLength).optional().describe(description),
     [`${name}_base64`]: base64.optional().describe(`The same in base64, in place of \`${name}\`.`),
-  } as TextInput<N>["text"];
+  } as TextInput<N>;
 }
 
 /**
