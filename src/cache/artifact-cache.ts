@@ -1,18 +1,16 @@
 import { stat } from "node:fs/promises";
 import { backgroundClock, type Clock, CodedError, linkSignals, SingleFlight } from "../base/index.ts";
 import type { Tracer } from "../observability/index.ts";
-import { type Artifact, artifactsOf, type Generation, type RepositoryStorage } from "../storage/index.ts";
+import { type Artifact, artifactsOf, type Generation } from "../storage/index.ts";
 import { PeriodicTask, type TaskDeps, TaskTracker } from "../tasks/index.ts";
-import { ArtifactDownloads, type ArtifactDownloadsOptions } from "./artifact-downloads.ts";
+import { ArtifactDownloads, type ArtifactDownloadsDeps, type ArtifactDownloadsOptions } from "./artifact-downloads.ts";
 import { type Entry, newEntry, recheckAfterMs } from "./artifact-entry.ts";
 import { ArtifactIndex, type ArtifactIndexDeps } from "./artifact-index.ts";
-import { ArtifactVerifier } from "./artifact-verifier.ts";
-import type { CacheDisk } from "./cache-disk.ts";
-import { CacheSpace } from "./cache-space.ts";
+import { ArtifactVerifier, type ArtifactVerifierDeps } from "./artifact-verifier.ts";
+import { CacheSpace, type CacheSpaceDeps } from "./cache-space.ts";
 import { artifactNameOf, artifactPath, findArtifacts, repoIdOf } from "./find-artifacts.ts";
 import type { PinnedDir } from "./pinned-dirs.ts";
 import { placeFile } from "./place-file.ts";
-import type { Trash } from "./trash.ts";
 import { VerifiedFiles } from "./verified-files.ts";
 
 export interface ArtifactCacheOptions extends ArtifactDownloadsOptions {
@@ -21,16 +19,12 @@ export interface ArtifactCacheOptions extends ArtifactDownloadsOptions {
   readonly stampsDir: string;
 }
 
-export interface ArtifactCacheDeps extends Omit<ArtifactIndexDeps, "discard">, TaskDeps {
-  readonly storage: Pick<RepositoryStorage, "fetchArtifact">;
-  readonly tracer?: Tracer | undefined;
-  readonly trash: Trash;
-  readonly disk: Pick<CacheDisk, "spareBytes">;
-  /** Aborts when the cache closes. */
-  readonly stopped: AbortSignal;
-  /** Called with the name of an artifact that was removed because it is damaged. */
-  readonly onDamaged: (name: string) => void;
-}
+/** What its parts need, without what they get from each other. */
+export type ArtifactCacheDeps = TaskDeps &
+  Omit<ArtifactIndexDeps, "discard"> &
+  Omit<ArtifactVerifierDeps, "index" | "verified"> &
+  Omit<ArtifactDownloadsDeps, "index" | "space"> &
+  Omit<CacheSpaceDeps, "index"> & { readonly tracer?: Tracer | undefined };
 
 /** The result of a check or a download: the file was valid, it was downloaded, or it is missing. */
 type Outcome = "kept" | "fetched" | "gone";

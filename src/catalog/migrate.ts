@@ -1,14 +1,5 @@
 import type { LoadBalancer } from "../db/index.ts";
-import { repositories } from "./migrations/0001-repositories.ts";
-import { reconciliation } from "./migrations/0002-reconciliation.ts";
-import { expiry } from "./migrations/0003-expiry.ts";
-import { use } from "./migrations/0004-use.ts";
-import { placement } from "./migrations/0005-placement.ts";
-import { identity } from "./migrations/0006-identity.ts";
-import { coverage } from "./migrations/0007-coverage.ts";
-import type { Migration } from "./migrations/migration.ts";
-
-const migrations: readonly Migration[] = [repositories, reconciliation, expiry, use, placement, identity, coverage];
+import { migrations } from "./migrations.ts";
 
 // Advisory lock. Every version of the software must use the same number.
 const migrationLock = 0x6769_7462;

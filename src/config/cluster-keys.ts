@@ -1,9 +1,9 @@
 import { defaultStorageName } from "../base/index.ts";
 import { listenerSyntax } from "./addresses.ts";
 import { hourMs, key } from "./key-spec.ts";
-import { duration, encryptionKey, flag, integer, list, listenAddress, oneOf, peerAddress, text, uint64, weight } from "./values.ts";
+import { duration, encryptionKey, flag, integer, list, listenAddress, oneOf, peerAddress, size, text, uint64, weight } from "./values.ts";
 
-/** The keys for membership, gossip and the ring. */
+/** The keys for membership, gossip, the ring, warm-up and hot repositories. */
 export const clusterKeys = {
   "cluster.enabled": key("boolean", flag, "Whether the node is part of a cluster; false in standalone mode (`[[storage]]`).", true),
   "cluster.join_addrs": key(
@@ -86,4 +86,30 @@ export const clusterKeys = {
   "cluster.probe_timeout": key("duration", duration(1, hourMs), "Probe timeout.", undefined, {
     unset: "the preset's, 500ms for `lan`",
   }),
+
+  "cluster.warm_up_timeout": key(
+    "duration",
+    duration(0, 24 * hourMs),
+    "Warm-up timeout: how long a joining node may prefetch repositories before it enters the ring; `0s`: no warm-up.",
+    "5m",
+  ),
+  "cluster.warm_up_max_bytes": key(
+    "size",
+    size,
+    "Maximum total size of the prefetched repositories, most recently used first.",
+    undefined,
+    {
+      unset: "half of `cache.max_bytes`",
+    },
+  ),
+  "cluster.warm_up_rate": key("size", size, "Average bandwidth limit for all prefetching, in bytes per second; `0`: no limit.", "100MiB"),
+  "cluster.warm_up_parallel": key("integer", integer(1, 16), "Number of repositories to prefetch concurrently.", 4),
+
+  "cluster.hot_reads": key(
+    "integer",
+    integer(0, 100_000),
+    "A repository is hot, and gets more owners, while its average concurrent reads on one node exceed this; `0`: never.",
+    8,
+  ),
+  "cluster.hot_replicas": key("integer", integer(1, 1000), "Maximum owners of a hot repository.", 8),
 } as const;

@@ -1,8 +1,6 @@
 import type { Config } from "./config.ts";
 import { discoveryOptions } from "./discovery.ts";
-import type { KeyName, Values } from "./keys.ts";
-
-type ValueOf = <K extends KeyName>(key: K) => Values[K];
+import type { ValueOf } from "./keys.ts";
 
 /** Builds the database configuration from values that have been cross-validated. */
 export function databaseConfig(value: ValueOf): Config["database"] {

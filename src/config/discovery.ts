@@ -1,7 +1,5 @@
 import type { DiscoveryOptions } from "../db/index.ts";
-import { type KeyName, keys, type Values } from "./keys.ts";
-
-type ValueOf = <K extends KeyName>(key: K) => Values[K];
+import { type KeyName, keys, type ValueOf, type Values } from "./keys.ts";
 
 /** The service discovery options for database servers; undefined without discovery. The values have been cross-validated. */
 export function discoveryOptions(value: ValueOf): DiscoveryOptions | undefined {

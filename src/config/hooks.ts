@@ -1,10 +1,8 @@
 import { join } from "node:path";
 import type { Config } from "./config.ts";
-import type { KeyName, Values } from "./keys.ts";
+import type { KeyName, ValueOf } from "./keys.ts";
 import type { Merged } from "./merge.ts";
 import type { Problem } from "./problems.ts";
-
-type ValueOf = <K extends KeyName>(key: K) => Values[K];
 
 /** The settings of hooks. `resolvePath` makes a path absolute. */
 export function hooksConfig(value: ValueOf, resolvePath: (path: string) => string): Pick<Config, "hooks" | "gitlab"> {

@@ -1,18 +1,18 @@
 import type { HttpAuth } from "../policy/auth/index.ts";
 import type { Config } from "./config.ts";
-import type { KeyName, Values } from "./keys.ts";
+import type { KeyName, ValueOf, Values } from "./keys.ts";
 import type { Merged } from "./merge.ts";
 import type { Problem } from "./problems.ts";
 
-type ValueOf = <K extends KeyName>(key: K) => Values[K] | undefined;
+type ValueIfSet = <K extends KeyName>(key: K) => Values[K] | undefined;
 
 /** The effective HTTP authentication method. The gRPC token also protects HTTP once it is enforced. */
-export function httpAuthMethodOf(value: ValueOf): Exclude<Values["http.auth"], undefined> {
+export function httpAuthMethodOf(value: ValueIfSet): Exclude<Values["http.auth"], undefined> {
   return value("http.auth") ?? (value("auth.token") !== undefined && value("auth.transitioning") !== true ? "token" : "none");
 }
 
 /** The HTTP access settings. `passwordFile` is the absolute path. */
-export function httpAccessConfig(value: <K extends KeyName>(key: K) => Values[K], passwordFile: string | undefined): Config["httpAccess"] {
+export function httpAccessConfig(value: ValueOf, passwordFile: string | undefined): Config["httpAccess"] {
   return {
     auth: httpAuth(value, passwordFile),
     tokenKeys: value("http.token_keys"),
@@ -21,7 +21,7 @@ export function httpAccessConfig(value: <K extends KeyName>(key: K) => Values[K]
   };
 }
 
-function httpAuth(value: <K extends KeyName>(key: K) => Values[K], passwordFile = ""): HttpAuth | undefined {
+function httpAuth(value: ValueOf, passwordFile = ""): HttpAuth | undefined {
   const method = httpAuthMethodOf(value);
   if (method === "none") return undefined;
   if (method === "token") return { method, secret: value("auth.token") ?? "" };
@@ -41,7 +41,7 @@ const methodByKey = { "http.password_file": "basic", "http.webhook_url": "webhoo
 
 /** Finds authentication settings that are incomplete or have no effect. `problemAt` creates a problem at the location of a key. */
 export function httpAccessProblems({ settings }: Merged, problemAt: (key: KeyName, message: string) => Problem): Problem[] {
-  const value: ValueOf = <K extends KeyName>(key: K) => settings.get(key)?.value as Values[K] | undefined;
+  const value: ValueIfSet = <K extends KeyName>(key: K) => settings.get(key)?.value as Values[K] | undefined;
   const method = httpAuthMethodOf(value);
   const needed = method === "none" ? undefined : requiredKeyByMethod[method];
   const problems = Object.entries(methodByKey)

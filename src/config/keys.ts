@@ -1,15 +1,12 @@
 import { listenerSyntax } from "./addresses.ts";
 import { advertiseKeys, proxyKeys } from "./advertise-keys.ts";
-import { backupKeys } from "./backup-keys.ts";
 import { clusterKeys } from "./cluster-keys.ts";
 import { databaseKeys } from "./database-keys.ts";
 import { gitKeys } from "./git-keys.ts";
-import { heatKeys } from "./heat-keys.ts";
 import { hookKeys } from "./hook-keys.ts";
 import { hourMs, type KeySpec, key } from "./key-spec.ts";
 import { auditKeys, limitKeys } from "./limit-keys.ts";
 import { tlsKeys } from "./tls-keys.ts";
-import { tracingKeys } from "./tracing-keys.ts";
 import {
   duration,
   flag,
@@ -21,6 +18,7 @@ import {
   listenAddress,
   logLevel,
   nodeName,
+  numberFrom,
   objectStorageUrl,
   oneOf,
   sharedSecret,
@@ -30,7 +28,6 @@ import {
   text,
   webhookUrl,
 } from "./values.ts";
-import { warmUpKeys } from "./warm-up-keys.ts";
 
 /** Every key that has an effect now, by its name in the file. The reference page, the environment names and `config show` come from it. */
 export const keys = {
@@ -195,8 +192,6 @@ export const keys = {
   ),
 
   ...clusterKeys,
-  ...warmUpKeys,
-  ...heatKeys,
 
   "object_storage.url": key(
     "url",
@@ -313,8 +308,25 @@ export const keys = {
   ),
 
   ...auditKeys,
-  ...tracingKeys,
-  ...backupKeys,
+
+  "tracing.endpoint": key("url", httpUrl, "OTLP/HTTP endpoint for traces, such as `http://localhost:4318`.", undefined, {
+    unset: "no traces",
+  }),
+  "tracing.sample_ratio": key(
+    "number",
+    numberFrom(0, 1),
+    "Share of traces that are sampled, unless the caller's `traceparent` decides.",
+    1,
+  ),
+
+  // Any string is accepted, as it was when the key was ignored. An unusable URL fails only the backups.
+  "backup.go_cloud_url": key(
+    "url",
+    text(),
+    "Where GitLab's server-side backups are kept: `file:///DIRECTORY` or `s3://BUCKET?region=…&endpoint=…&prefix=…`.",
+    undefined,
+    { unset: "no server-side backups" },
+  ),
 
   "logging.level": key(
     "string",
@@ -334,7 +346,10 @@ export function envName(keyName: string): string {
   return `GITALY_${keyName.toUpperCase().replaceAll(/[^A-Z0-9]/g, "_")}`;
 }
 
-type ValueOf<S> = S extends KeySpec<infer T, infer D> ? (D extends undefined ? T | undefined : T) : never;
+type ValueType<S> = S extends KeySpec<infer T, infer D> ? (D extends undefined ? T | undefined : T) : never;
 
 /** The validated value of every key. */
-export type Values = { readonly [K in KeyName]: ValueOf<(typeof keys)[K]> };
+export type Values = { readonly [K in KeyName]: ValueType<(typeof keys)[K]> };
+
+/** Looks up the value of a key. */
+export type ValueOf = <K extends KeyName>(key: K) => Values[K];

@@ -1,8 +1,8 @@
 import type { Config } from "./config.ts";
-import type { KeyName, Values } from "./keys.ts";
+import type { ValueOf } from "./keys.ts";
 
 /** The git settings. Of the two push size limits, the smaller one applies. */
-export function gitConfig(value: <K extends KeyName>(name: K) => Values[K]): Config["git"] {
+export function gitConfig(value: ValueOf): Config["git"] {
   const { maxPackBytes, pushRestrictions, ...fsck } = value("git.config");
   return {
     binPath: value("git.bin_path"),
@@ -21,7 +21,7 @@ export function gitConfig(value: <K extends KeyName>(name: K) => Values[K]): Con
   };
 }
 
-function cgroupsConfig(value: <K extends KeyName>(name: K) => Values[K]): Config["git"]["cgroups"] {
+function cgroupsConfig(value: ValueOf): Config["git"]["cgroups"] {
   const limitsOf = (table: "cgroups" | "cgroups.repositories") => ({
     memoryBytes: value(`${table}.memory_bytes`),
     cpuShares: value(`${table}.cpu_shares`),
@@ -40,7 +40,7 @@ function cgroupsConfig(value: <K extends KeyName>(name: K) => Values[K]): Config
 }
 
 /** The concurrency and rate limits. Tables that set no limit are omitted. */
-export function limitsConfig(value: <K extends KeyName>(name: K) => Values[K]): Config["limits"] {
+export function limitsConfig(value: ValueOf): Config["limits"] {
   return {
     concurrency: value("concurrency").filter(({ limit }) => limit > 0),
     rates: value("rate_limiting").filter(({ intervalMs, burst }) => intervalMs > 0 && burst > 0),

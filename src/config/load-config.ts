@@ -7,7 +7,7 @@ import { databaseConfig } from "./database.ts";
 import { discoveryProblems } from "./discovery.ts";
 import { gitlabProblems, hooksConfig } from "./hooks.ts";
 import { httpAccessConfig, httpAccessProblems } from "./http-access.ts";
-import { type KeyName, keys, type Values } from "./keys.ts";
+import { type KeyName, keys, type ValueOf, type Values } from "./keys.ts";
 import { gitConfig, limitsConfig } from "./limits.ts";
 import { listenerAuth } from "./listener-auth.ts";
 import { type ConfigInput, type Merged, mergeSources, sources } from "./merge.ts";
@@ -114,12 +114,12 @@ function backupConfig(goCloudUrl: string | undefined): Config["backup"] {
   return goCloudUrl === undefined ? undefined : { goCloudUrl };
 }
 
-function tracingConfig(value: <K extends KeyName>(key: K) => Values[K]): Config["tracing"] {
+function tracingConfig(value: ValueOf): Config["tracing"] {
   const endpoint = value("tracing.endpoint");
   return endpoint === undefined ? undefined : { endpoint, sampleRatio: value("tracing.sample_ratio") };
 }
 
-function clusterConfig(value: <K extends KeyName>(key: K) => Values[K]): Config["cluster"] {
+function clusterConfig(value: ValueOf): Config["cluster"] {
   return {
     replicas: value("cluster.replicas"),
     weight: value("cluster.weight"),
@@ -202,24 +202,20 @@ function problemAt(merged: Merged, key: KeyName, message: string, code: Problem[
 }
 
 export function checkListeners(merged: Merged): Problem[] {
-  const listeners: [string, KeyName, HostPort][] = [];
-  const add = (listener: string, key: KeyName, address: unknown) => {
-    if (address !== undefined) listeners.push([listener, key, address as HostPort]);
-  };
-  add("gRPC", "listen_addr", hasNoPlaintextPort(merged) ? undefined : merged.settings.get("listen_addr")?.value);
-  add("gRPC over TLS", "tls_listen_addr", merged.settings.get("tls_listen_addr")?.value);
-  add("HTTP", "http_addr", merged.settings.get("http_addr")?.value);
-  add("HTTPS", "https_addr", merged.settings.get("https_addr")?.value);
-  add(
-    "gossip",
-    "cluster.gossip_addr",
-    merged.settings.has("cluster.gossip_addr") && !isStandalone(merged) ? gossipAddress(merged) : undefined,
-  );
-  add("metrics", "prometheus_listen_addr", merged.settings.get("prometheus_listen_addr")?.value);
+  const hasGossip = merged.settings.has("cluster.gossip_addr") && !isStandalone(merged);
+  const listeners: [string, KeyName, HostPort | undefined][] = [
+    ["gRPC", "listen_addr", hasNoPlaintextPort(merged) ? undefined : listenerAddress(merged, "listen_addr")],
+    ["gRPC over TLS", "tls_listen_addr", listenerAddress(merged, "tls_listen_addr")],
+    ["HTTP", "http_addr", listenerAddress(merged, "http_addr")],
+    ["HTTPS", "https_addr", listenerAddress(merged, "https_addr")],
+    ["gossip", "cluster.gossip_addr", hasGossip ? gossipAddress(merged) : undefined],
+    ["metrics", "prometheus_listen_addr", listenerAddress(merged, "prometheus_listen_addr")],
+  ];
   const problems: Problem[] = [];
   const insecure = merged.settings.get("insecure")?.value === true;
   const taken = new Map<string, string>();
   for (const [listener, key, address] of listeners) {
+    if (!address) continue;
     const formatted = formatHostPort(address);
     const auth = listenerAuth[listener];
     if (!insecure && !isLoopback(address.host) && auth && !auth.isEnforced(merged)) {

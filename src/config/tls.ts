@@ -1,12 +1,12 @@
 import type { Config } from "./config.ts";
-import type { KeyName, Values } from "./keys.ts";
+import type { KeyName, ValueOf } from "./keys.ts";
 import type { Merged } from "./merge.ts";
 import type { Problem } from "./problems.ts";
 
 type PathKey = "tls.certificate_path" | "tls.key_path" | "tls.client_ca_path" | "tls.ca_path";
 
 /** The certificates of the node. `path` returns the absolute path in a key. */
-export function tlsConfig(value: <K extends KeyName>(key: K) => Values[K], path: (key: PathKey) => string | undefined): Config["tls"] {
+export function tlsConfig(value: ValueOf, path: (key: PathKey) => string | undefined): Config["tls"] {
   return {
     certificatePath: path("tls.certificate_path"),
     keyPath: path("tls.key_path"),

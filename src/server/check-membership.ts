@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
-import { type Clock, CodedError, type Random, randomHex } from "../base/index.ts";
+import { CodedError, randomHex } from "../base/index.ts";
 import { GitalyClient } from "../client/index.ts";
 import {
   type BoundSchemes,
@@ -30,20 +30,14 @@ import {
 import { type Config, type JoinAddress, type ListenAddress, localGrpcUrl } from "../config/index.ts";
 import { bindUdpTcp, createClusterGuard } from "../gossip/index.ts";
 import { type ListenerAddress, NodeTls } from "../network/index.ts";
-import type { Logger, Metrics } from "../observability/index.ts";
 import { CloseStack } from "./close-stack.ts";
-import { openGossip } from "./clustered/open-gossip.ts";
+import { type OpenGossipDeps, openGossip } from "./clustered/open-gossip.ts";
 import { Advertisement } from "./listeners/advertisement.ts";
 import { listenOnFree } from "./listeners/free-port.ts";
 import { NodeEndpoints } from "./listeners/node-endpoints.ts";
 import { OwnHost } from "./listeners/own-host.ts";
 
-interface CheckMembershipDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
-  readonly metrics: Metrics;
-}
+type CheckMembershipDeps = Pick<OpenGossipDeps, "clock" | "random" | "logger" | "metrics">;
 
 /** Stub listeners for a node that is not running, held only for the check. */
 interface StubNode {

@@ -37,7 +37,7 @@ import { forkNode } from "./processes/node-process.ts";
 import { childProcessConfig, firstProcessConfig } from "./processes/process-config.ts";
 import { ProcessGroup } from "./processes/process-group.ts";
 import { RunningNode } from "./running-node.ts";
-import { StandaloneMode } from "./standalone-mode.ts";
+import { standaloneMode } from "./standalone-mode.ts";
 
 /** Dependencies that tests and embedding programs may replace. */
 export interface ServerOverrides {
@@ -126,7 +126,7 @@ async function assemble(config: Config, environment: Environment, lock: DataDirL
   const identity = await chooseIdentity(config, lock.dir);
   const parts = await openParts(config, identity, environment, closing);
   const standalone = config.storages.length > 0;
-  const mode = standalone ? new StandaloneMode(config, parts) : new ClusteredMode(config, parts);
+  const mode = standalone ? standaloneMode(config, parts) : new ClusteredMode(config, parts);
 
   // The services report on the listeners, which take no request before `listen`.
   const services = await openServices(config, parts, mode, () => listeners);

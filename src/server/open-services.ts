@@ -1,29 +1,22 @@
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { openSink, type Sink } from "../backup/index.ts";
-import { type Clock, CodedError, defaultPlacement, type Random } from "../base/index.ts";
+import { CodedError, defaultPlacement } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
 import { defaultGitOptions } from "../git/index.ts";
 import { type DrainProgress, nodeStarting, type ServicesDeps } from "../grpc/services/index.ts";
 import type { LfsService } from "../lfs/index.ts";
-import { createMetrics, type Logger } from "../observability/index.ts";
+import { createMetrics } from "../observability/index.ts";
 import { HttpAccess, type HttpAccessDeps, postJson, RepositoryTokens } from "../policy/auth/index.ts";
 import { CallLimits } from "../policy/limits/index.ts";
 import { createGitSessions, createSmartHttp } from "../repository/index.ts";
-import { type CloseStack, disposeAsync } from "./close-stack.ts";
+import { disposeAsync } from "./close-stack.ts";
 import { DiskWatch, disksOf } from "./disk-watch.ts";
 import { drainProgress, type ListenerFacts, nodeFacts } from "./node-facts.ts";
 import type { NodeMode, NodePresence } from "./node-mode.ts";
 import type { NodeParts } from "./node-parts.ts";
 import { lfsObjectFinder } from "./open-lfs.ts";
 import { storageClient } from "./storage-client.ts";
-
-interface BackupSinkDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
-  readonly closing: CloseStack;
-}
 
 /** What the handlers of both listeners use. */
 export interface NodeServices extends ServicesDeps {
@@ -81,7 +74,7 @@ export async function openServices(
     openStorage: (remote) => storageClient(remote, { tls: tls.forCalls, maxBytes: maxPackBytes }),
     openRemote: (remote, base, signal) => git.openRemote(remote, base, signal),
     filterHistory: (view, filter, signal) => git.filterHistory(view, filter, signal),
-    backupSink: await openBackupSink(config.backup?.goCloudUrl, join(dataDir, "git"), { clock, random, logger, closing }),
+    backupSink: await openBackupSink(config.backup?.goCloudUrl, join(dataDir, "git"), parts),
 
     view: () => views.current,
     routingView: (protocol) => views.routing(protocol),
@@ -120,9 +113,9 @@ export function openHttpAccess(config: Config, deps: Omit<HttpAccessDeps, "post"
 }
 
 /** Opens the sink of server-side backups, or returns why the URL is unusable: the node serves without one. */
-async function openBackupSink(url: string | undefined, tempDir: string, deps: BackupSinkDeps): Promise<Sink | CodedError | undefined> {
+async function openBackupSink(url: string | undefined, tempDir: string, parts: NodeParts): Promise<Sink | CodedError | undefined> {
   if (url === undefined) return undefined;
-  const { clock, random, logger, closing } = deps;
+  const { clock, random, logger, closing } = parts;
   try {
     // The node's store metrics and their alerts are about the repositories' store alone.
     return closing.use("backup sink", await openSink(url, tempDir, { clock, random, logger, metrics: createMetrics() }), disposeAsync);

@@ -9,27 +9,20 @@ import { openHooks } from "./open-hooks.ts";
 import { openLfsService } from "./open-lfs.ts";
 
 /** A node that serves directories on its own disks. It has no object store, cache, gossip or database. */
-export class StandaloneMode implements NodeMode {
-  readonly #config: Config;
-  readonly #parts: NodeParts;
-  #presence: NodePresence | undefined;
-
-  constructor(config: Config, parts: NodeParts) {
-    this.#config = config;
-    this.#parts = parts;
-  }
-
-  get presence(): NodePresence | undefined {
-    return this.#presence;
-  }
-
-  /** Opens the storages. Errors: `bad_config`, the signal's reason. */
-  async start(signal: AbortSignal): Promise<NodePresence> {
-    this.#presence = await openStorages(this.#config, this.#parts, signal);
-    return this.#presence;
-  }
+export function standaloneMode(config: Config, parts: NodeParts): NodeMode {
+  let presence: NodePresence | undefined;
+  return {
+    get presence() {
+      return presence;
+    },
+    start: async (signal) => {
+      presence = await openStorages(config, parts, signal);
+      return presence;
+    },
+  };
 }
 
+/** Errors: `bad_config`, the signal's reason. */
 async function openStorages(config: Config, parts: NodeParts, signal: AbortSignal): Promise<NodePresence> {
   const { clock, random, logger, metrics, tracer, tasks, closing, git, status, audit } = parts;
   status.waitingFor = "the storages";

@@ -2,6 +2,7 @@ import { mkdir, readdir, readFile, realpath, rm, writeFile } from "node:fs/promi
 import { join } from "node:path";
 import pg from "pg";
 import {
+  abortable,
   type Clock,
   CodedError,
   neverAborted,
@@ -69,7 +70,7 @@ export async function startEmbeddedPostgres(
   using deadline = startDeadline(clock, options.startTimeoutMs ?? 60_000, signal);
   try {
     const note = await attachUnderLock(layout, launcher, deadline.signal);
-    return new Embedded(layout, note, options.watchIntervalMs ?? 1000, { ...launcher, tasks: deps.tasks }, await readPassword(layout));
+    return watchServer(layout, note, options.watchIntervalMs ?? 1000, { ...launcher, tasks: deps.tasks }, await readPassword(layout));
   } catch (error) {
     await stopUnused(layout, launcher, () => countUsers(layout)).catch((cause) =>
       logger.debug("embedded database not stopped after a failed start", { cause }),
@@ -87,62 +88,39 @@ async function stopUnused(layout: Layout, deps: PostmasterDeps, usersLeft: () =>
   });
 }
 
-class Embedded implements EmbeddedPostgres {
-  readonly #layout: Layout;
-  readonly #note: { name: string; port: number };
-  readonly #deps: PostmasterDeps;
-  readonly #password: string;
-  readonly #stop = sharedAbortController();
-  readonly #watch: Promise<void>;
-  #disposed: Promise<void> | undefined;
-
-  constructor(
-    layout: Layout,
-    note: { name: string; port: number },
-    watchIntervalMs: number,
-    deps: PostmasterDeps & MonitorDeps,
-    password: string,
-  ) {
-    this.#layout = layout;
-    this.#note = note;
-    this.#deps = deps;
-    this.#password = password;
-    const work = (signal: AbortSignal) => this.#restartIfDown(signal);
-    const failureLog = { level: "error", message: "cannot restart the embedded database" } as const;
-    this.#watch = new PeriodicTask({ name: "embedded_database", intervalMs: watchIntervalMs, work, failureLog }, deps).run(
-      this.#stop.signal,
-    );
-  }
-
-  get directory(): string {
-    return this.#layout.root;
-  }
-
-  url(): string {
-    return `postgres://${databaseUser}:${this.#password}@127.0.0.1:${this.#note.port}/${databaseName}`;
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    this.#disposed ??= this.#dispose();
-    return this.#disposed;
-  }
-
-  async #dispose(): Promise<void> {
-    this.#stop.abort();
-    await this.#watch;
-    const leave = () => detach(this.#layout, this.#note.name);
-    await stopUnused(this.#layout, this.#deps, leave).catch((error) =>
-      this.#deps.logger.warn("cannot detach from the embedded database", { error }),
-    );
+/** Restarts the server whenever it is down, until the result is disposed. */
+function watchServer(
+  layout: Layout,
+  note: { name: string; port: number },
+  intervalMs: number,
+  deps: PostmasterDeps & MonitorDeps,
+  password: string,
+): EmbeddedPostgres {
+  const restartIfDown = async (signal: AbortSignal) => {
+    if ((await runningPort(layout)) !== undefined) return;
+    const port = await ensureRunning(layout, deps, signal);
+    deps.logger.warn("embedded database restarted", { port, moved: port !== note.port });
+    note.port = port;
+  };
+  const stop = sharedAbortController();
+  const failureLog = { level: "error", message: "cannot restart the embedded database" } as const;
+  const watch = new PeriodicTask({ name: "embedded_database", intervalMs, work: restartIfDown, failureLog }, deps).run(stop.signal);
+  const dispose = async () => {
+    stop.abort();
+    await watch;
+    const leave = () => detach(layout, note.name);
+    await stopUnused(layout, deps, leave).catch((error) => deps.logger.warn("cannot detach from the embedded database", { error }));
     await leave();
-  }
-
-  async #restartIfDown(signal: AbortSignal): Promise<void> {
-    if ((await runningPort(this.#layout)) !== undefined) return;
-    const port = await ensureRunning(this.#layout, this.#deps, signal);
-    this.#deps.logger.warn("embedded database restarted", { port, moved: port !== this.#note.port });
-    this.#note.port = port;
-  }
+  };
+  let disposed: Promise<void> | undefined;
+  return {
+    directory: layout.root,
+    url: () => `postgres://${databaseUser}:${password}@127.0.0.1:${note.port}/${databaseName}`,
+    [Symbol.asyncDispose]: () => {
+      disposed ??= dispose();
+      return disposed;
+    },
+  };
 }
 
 async function attachUnderLock(layout: Layout, deps: PostmasterDeps, signal: AbortSignal): Promise<{ name: string; port: number }> {
@@ -189,12 +167,8 @@ async function underLock<T>(port: number, password: string, clock: Clock, work: 
     return await work(client);
   } finally {
     using patience = startDeadline(clock, 1000);
-    await Promise.race([client.end().catch(() => {}), aborted(patience.signal)]);
+    await abortable(client.end(), patience.signal).catch(() => {});
   }
-}
-
-function aborted(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => signal.addEventListener("abort", () => resolve(), { once: true }));
 }
 
 /** Writes a note that this process uses the server. Returns the note's file name. */

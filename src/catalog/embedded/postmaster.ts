@@ -96,30 +96,23 @@ async function start(layout: Layout, { runner }: PostmasterDeps): Promise<string
 
 async function choosePort(layout: Layout): Promise<number> {
   const before = Number(await readFile(layout.portFile, "utf8").catch(() => ""));
-  if (Number.isInteger(before) && before > 0 && (await isFree(before))) return before;
-  const port = await freePort();
+  if (Number.isInteger(before) && before > 0 && (await bindBriefly(before).catch(() => 0)) === before) return before;
+  const port = await bindBriefly(0);
   const temporary = `${layout.portFile}.${process.pid}`;
   await writeFile(temporary, `${port}\n`, { mode: 0o600 });
   await rename(temporary, layout.portFile);
   return port;
 }
 
-function freePort(): Promise<number> {
+/** Listens on a port and closes it again. Returns the bound port. */
+function bindBriefly(port: number): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer();
     server.once("error", reject);
-    server.listen(0, "127.0.0.1", () => {
-      const { port } = server.address() as { port: number };
-      server.close(() => resolve(port));
+    server.listen(port, "127.0.0.1", () => {
+      const bound = server.address() as { port: number };
+      server.close(() => resolve(bound.port));
     });
-  });
-}
-
-function isFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer();
-    server.once("error", () => resolve(false));
-    server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
   });
 }
 

@@ -12,18 +12,16 @@ export interface Repair {
 }
 
 const compared: readonly (keyof CatalogChange)[] = [
-  ...([
-    "objectFormat",
-    "head",
-    "sizeBytes",
-    "refCount",
-    "packCount",
-    "replicas",
-    "createdAtMs",
-    "updatedAtMs",
-    "expiresAtMs",
-    "placement",
-  ] as const),
+  "objectFormat",
+  "head",
+  "sizeBytes",
+  "refCount",
+  "packCount",
+  "replicas",
+  "createdAtMs",
+  "updatedAtMs",
+  "expiresAtMs",
+  "placement",
 ];
 
 /**

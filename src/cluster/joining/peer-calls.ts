@@ -1,17 +1,7 @@
 import dns, { lookup } from "node:dns/promises";
-import {
-  type Clock,
-  CodedError,
-  defaultStorageName,
-  hostPort,
-  neverAborted,
-  type Random,
-  randomHex,
-  SingleFlight,
-} from "../../base/index.ts";
+import { CodedError, defaultStorageName, hostPort, neverAborted, randomHex, SingleFlight } from "../../base/index.ts";
 import { type Config, isLoopback } from "../../config/index.ts";
 import { bindUdpTcp, createMember } from "../../gossip/index.ts";
-import type { Logger } from "../../observability/index.ts";
 import type { BootstrapResponse__Output } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import { gossipEncryption } from "../membership/gossip-encryption.ts";
 import { decodeNodeMeta } from "../membership/node-meta.ts";
@@ -23,19 +13,13 @@ import { endpointsOf } from "../reachability/probe-messages.ts";
 import { clusterFactsOf } from "../state/cluster-file.ts";
 import type { PeerResponse, QueryPeersDeps } from "./query-peers.ts";
 
-interface PeerCallsDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
-}
-
 interface PeerCallsOptions extends PeerCredentials {
   readonly self: string;
   readonly cluster: Config["cluster"];
 }
 
 /** The network calls of a node that joins. */
-export function peerCalls(options: PeerCallsOptions, deps: PeerCallsDeps): QueryPeersDeps {
+export function peerCalls(options: PeerCallsOptions, deps: Pick<QueryPeersDeps, "clock" | "random" | "logger">): QueryPeersDeps {
   return {
     ...deps,
     resolve: sharedLookups(),

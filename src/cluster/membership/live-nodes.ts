@@ -1,14 +1,12 @@
-import { isGone, type MemberStatus, type MemberView } from "../../routing/index.ts";
+import { isGone, type MemberView } from "../../routing/index.ts";
 import type { MemberViews } from "./member-view.ts";
-
-const liveStatuses: ReadonlySet<MemberStatus> = new Set(["warming", "ready", "draining", "alive", "suspect"]);
 
 // Each read that falls back to the primary needs the count, and a view never changes.
 const counted = new WeakMap<MemberView, number>();
 
 /** The names of the members that run this software, and whether each of them is live. */
 export function livenessOf({ members }: MemberView): ReadonlyMap<string, boolean> {
-  return new Map(members.filter(({ grpcAddress }) => grpcAddress !== "").map(({ name, status }) => [name, liveStatuses.has(status)]));
+  return new Map(members.filter(({ grpcAddress }) => grpcAddress !== "").map(({ name, status }) => [name, !isGone(status)]));
 }
 
 /** Calls `listener` when a live node goes, or repositories get other owners. */
@@ -28,7 +26,7 @@ export function liveNodes(view: MemberView): number {
   const known = counted.get(view);
   if (known !== undefined) return known;
   const { self, members } = view;
-  const others = members.filter(({ name, status, grpcAddress }) => name !== self && grpcAddress !== "" && liveStatuses.has(status));
+  const others = members.filter(({ name, status, grpcAddress }) => name !== self && grpcAddress !== "" && !isGone(status));
   counted.set(view, 1 + others.length);
   return 1 + others.length;
 }

@@ -1,4 +1,4 @@
-import { abortable, type Clock, linkSignals, type Placement, type Random, sharedAbortController, startDeadline } from "../../base/index.ts";
+import { abortable, type Clock, linkSignals, type Placement, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import type { Catalog, CatalogDatabase, RecentRepository } from "../../catalog/index.ts";
 import type { Config } from "../../config/index.ts";
@@ -9,7 +9,7 @@ import type { Logger, Metrics } from "../../observability/index.ts";
 import { findRecentlyUsed, type RepositoryCheck } from "../../repository/index.ts";
 import { type MemberInfo, type MemberView, ownersOf, ringWith } from "../../routing/index.ts";
 import { RepositoryScan } from "../../storage/index.ts";
-import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
+import { type TaskDeps, TaskTracker } from "../../tasks/index.ts";
 import type { MemberViews } from "../membership/member-view.ts";
 import type { Membership } from "../membership/membership.ts";
 import type { NodeStatus } from "../node-status.ts";
@@ -24,16 +24,10 @@ interface WhenWarmDeps {
   readonly logger: Logger;
 }
 
-export interface TakeoverOptions extends Pick<Config, "cluster" | "cache" | "auth"> {
-  /** The one storage of the cluster. */
-  readonly storageName: string;
-}
+export type TakeoverOptions = Pick<Config, "cluster" | "cache" | "auth">;
 
 export interface TakeoverDeps {
-  readonly node: MonitorDeps & {
-    readonly clock: Clock;
-    readonly random: Random;
-    readonly logger: Logger;
+  readonly node: TaskDeps & {
     readonly metrics: Metrics;
     readonly views: MemberViews;
     readonly status: NodeStatus;
@@ -117,7 +111,7 @@ export class Takeover {
   /** Has other nodes fetch what they will own once this one has a smaller weight. Returns when they have it, or when `signal` aborts. Never rejects. */
   async shed(weight: number, signal: AbortSignal): Promise<void> {
     const { node, catalog } = this.#deps;
-    const { storageName } = this.#options;
+    const { storageName } = this.#options.cluster;
     const calls = { storageName, token: this.#options.auth.token, tls: node.tls.forCalls };
     const warmOn = (member: MemberInfo, paths: readonly string[], limited: AbortSignal) => warmOnMember(member, paths, calls, limited);
     const placementOf = (path: string) => catalog.placementOf(path);
@@ -128,13 +122,13 @@ export class Takeover {
   #find(signal: AbortSignal): Promise<readonly RecentRepository[]> {
     const { node, database, store, catalog } = this.#deps;
     const { clock, random, logger, views } = node;
-    const { storageName, cluster } = this.#options;
+    const { cluster } = this.#options;
     const { ring, members, self } = views.current;
     const { weight = 0, zone = "" } = members.find(({ name }) => name === self) ?? {};
     // A withdrawn node announces the weight 0.
     const next = ringWith(ring, { name: self, weight: weight || cluster.weight, zone });
     const isWanted = (path: string, placement: Placement) =>
-      ownersOf(next, { storageName, relativePath: path }, placement).some(({ name }) => name === self);
+      ownersOf(next, { storageName: cluster.storageName, relativePath: path }, placement).some(({ name }) => name === self);
     const scan = new RepositoryScan({ store, clock, random });
     const deps = { catalog, catalogReady: (limited: AbortSignal) => database.whenOpen(limited), scan, clock, logger };
     return findRecentlyUsed(isWanted, { maxScanMs: cluster.warmUp.timeoutMs / 2 }, deps, signal);

@@ -1,8 +1,8 @@
 import { LRUCache } from "lru-cache";
-import { type Clock, CodedError, type Random, sharedAbortController } from "../../base/index.ts";
-import type { Logger, Metrics } from "../../observability/index.ts";
+import { CodedError, type Random, sharedAbortController } from "../../base/index.ts";
+import type { Metrics } from "../../observability/index.ts";
 import type { RepositoryCheck, RepositoryHousekeeping, StoredVersion } from "../../repository/index.ts";
-import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
+import { type TaskDeps, TaskTracker } from "../../tasks/index.ts";
 import { type CompactionMetrics, compactionMetrics } from "./compaction-metrics.ts";
 import { delayMs, retryDelayMs } from "./delay.ts";
 import { type CompactionPlan, planCompaction, readsHistory } from "./plan.ts";
@@ -16,11 +16,8 @@ export interface CompactorOptions {
 
 const defaultMaxWaiting = 10_000;
 
-export interface CompactorDeps extends MonitorDeps {
+export interface CompactorDeps extends TaskDeps {
   readonly housekeeping: RepositoryHousekeeping;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
   readonly metrics: Metrics;
   /** This node's rank among the owners of a repository, from 0; undefined if it does not own it. */
   readonly rankOf: (relativePath: string) => number | undefined;

@@ -16,7 +16,7 @@ import { NodeDatabase } from "../database/open-database.ts";
 import type { Advertisement } from "../listeners/advertisement.ts";
 import type { NodeMode, NodePresence } from "../node-mode.ts";
 import type { NodeParts } from "../node-parts.ts";
-import { ClusteredPresence } from "./clustered-presence.ts";
+import { clusteredPresence } from "./clustered-presence.ts";
 import { joinCluster, type StartedGossip, startGossip } from "./enter-gossip.ts";
 import { openRepositories } from "./open-repositories.ts";
 import { openStorage, type StorageEvents } from "./open-storage.ts";
@@ -46,10 +46,7 @@ export class ClusteredMode implements NodeMode {
     const [config, parts] = [this.#config, this.#parts];
     const { clock, random, logger, metrics, tasks, closing, dataDir, name, targets, tls, status } = parts;
     const credentials = { token: config.auth.token, tls: tls.forCalls };
-    const calls = peerCalls(
-      { token: credentials.token, tls: credentials.tls, self: name, cluster: config.cluster },
-      { clock, random, logger },
-    );
+    const calls = peerCalls({ ...credentials, self: name, cluster: config.cluster }, { clock, random, logger });
 
     // 1. Find the cluster's store, in the configuration, in the data directory or at a member.
     const location = await locateCluster(config, dataDir, targets, { ...calls, onWaiting: status.waitFor }, signal);
@@ -74,7 +71,7 @@ export class ClusteredMode implements NodeMode {
     const served = await openRepositories(config, parts, { credentials, database, catalog, stored, gossip, events }, signal);
     const databaseLocation = locateDatabase(config, dataDir, location, gossip.contact.response);
     const opened = { location, credentials, database, databaseLocation, catalog, stored, gossip, served };
-    this.#presence = new ClusteredPresence(config, parts, opened);
+    this.#presence = clusteredPresence(config, parts, opened);
 
     // 6. The read lease, now that this node can confirm a recall.
     const announceLease = () => gossip.membership.setLease(stored.leases.lease);

@@ -1,11 +1,12 @@
-import { abortable, type Clock, CodedError, type Random, startDeadline } from "../../base/index.ts";
+import { abortable, CodedError, startDeadline } from "../../base/index.ts";
 import { gossipEncryption } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
-import { type ClusterGuard, createMember, type LocalMember, type TransportFactory } from "../../gossip/index.ts";
-import type { Logger, Metrics } from "../../observability/index.ts";
+import { type ClusterGuard, createMember, type LocalMember } from "../../gossip/index.ts";
+import type { Metrics } from "../../observability/index.ts";
 import { listenOnFree, type WantedAddress } from "../listeners/free-port.ts";
 import type { NodeEndpointsOptions } from "../listeners/node-endpoints.ts";
 import type { OwnHost } from "../listeners/own-host.ts";
+import type { NodeParts } from "../node-parts.ts";
 
 export interface OpenGossipOptions {
   readonly name: string;
@@ -15,12 +16,8 @@ export interface OpenGossipOptions {
   readonly meta: Uint8Array;
 }
 
-export interface OpenGossipDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
+export interface OpenGossipDeps extends Pick<NodeParts, "clock" | "random" | "logger" | "bindGossip"> {
   readonly metrics: Metrics;
-  readonly bindGossip: TransportFactory;
   readonly guard: ClusterGuard;
   readonly ownHost: OwnHost;
   readonly resolve: (host: string) => Promise<readonly string[]>;

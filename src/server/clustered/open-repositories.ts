@@ -71,10 +71,7 @@ export async function openRepositories(
   );
   await revokedTokens.refresh(signal);
 
-  const takeover = new Takeover(
-    { cluster: config.cluster, cache: config.cache, auth: config.auth, storageName },
-    { node: parts, database, cache, catalog, store, membership },
-  );
+  const takeover = new Takeover(config, { node: parts, database, cache, catalog, store, membership });
   const standbys = openStandbyNotifier({ node: parts, catalog, calls: { ...credentials, storageName } });
   closing.use("standbys", standbys, disposeAsync);
   const meter = new ReadMeter({ clock });

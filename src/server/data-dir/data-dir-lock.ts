@@ -6,6 +6,7 @@ import {
   identifyProcess,
   isRunning,
   type ProcessIdentity,
+  parseJson,
   type Random,
   randomHex,
   readFileIfExists,
@@ -106,10 +107,6 @@ function removeStaleLock(lockFile: string, aside: string): void {
 }
 
 function parse(text: string): Holder | undefined {
-  try {
-    const value = JSON.parse(text) as Holder;
-    return Number.isInteger(value.pid) && value.pid > 0 && typeof value.startTime === "string" ? value : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = parseJson(text) as Holder | null | undefined;
+  return value && Number.isInteger(value.pid) && value.pid > 0 && typeof value.startTime === "string" ? value : undefined;
 }

@@ -1,10 +1,9 @@
-import { abortable, type Clock, CodedError, type Random, sharedAbortController } from "../../base/index.ts";
+import { abortable, CodedError, sharedAbortController } from "../../base/index.ts";
 import type { NodeStatus } from "../../cluster/index.ts";
-import type { Logger } from "../../observability/index.ts";
 import type { GitalyServer } from "../gitaly-server.ts";
 import { writeReadyFile } from "../ready-file.ts";
 import type { NodeProcess } from "./node-process.ts";
-import { SupervisedProcess } from "./supervised-process.ts";
+import { SupervisedProcess, type SupervisedProcessDeps } from "./supervised-process.ts";
 
 export interface ProcessGroupOptions {
   /** Number of processes, including the first one. */
@@ -13,10 +12,7 @@ export interface ProcessGroupOptions {
   readonly drainTimeoutMs: number;
 }
 
-export interface ProcessGroupDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
+export interface ProcessGroupDeps extends Omit<SupervisedProcessDeps, "start"> {
   /** Of the first node. */
   readonly status: Pick<NodeStatus, "childrenDrained">;
   /** Starts the process with this number. */

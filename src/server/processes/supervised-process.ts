@@ -1,4 +1,4 @@
-import { Backoff, type Clock, errnoOf, type Random, sharedAbortController, startDeadline } from "../../base/index.ts";
+import { Backoff, type Clock, deferred, errnoOf, type Random, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { NodeAddresses } from "../gitaly-server.ts";
 import type { NodeProcess } from "./node-process.ts";
@@ -31,11 +31,9 @@ export class SupervisedProcess {
   #current: NodeProcess | undefined;
   #addresses: NodeAddresses | undefined;
   #lastExitReason = "";
-  #becomeReady: () => void = () => {};
+  readonly #ready = deferred();
   /** Resolves when the node can serve for the first time. */
-  readonly ready = new Promise<void>((resolve) => {
-    this.#becomeReady = resolve;
-  });
+  readonly ready: Promise<void> = this.#ready.promise;
 
   constructor(options: SupervisedProcessOptions, deps: SupervisedProcessDeps) {
     this.#options = options;
@@ -98,7 +96,7 @@ export class SupervisedProcess {
     void current.ready.then((addresses) => {
       if (this.#current !== current) return;
       this.#addresses = addresses;
-      this.#becomeReady();
+      this.#ready.resolve();
     });
     return await current.exited;
   }
