@@ -1,4 +1,4 @@
-import { CodedError } from "../base/index.ts";
+import { CodedError, readWholeBody } from "../base/index.ts";
 
 /** A file in a directory of a sink. */
 export interface SinkEntry {
@@ -39,15 +39,8 @@ export function keyOf(...parts: readonly string[]): string {
 /** Reads a whole file. Undefined if there is none. Errors: `limit_exceeded`. */
 export async function readWhole(sink: Sink, key: string, maxBytes: number, signal: AbortSignal): Promise<Buffer | undefined> {
   await using file = await sink.open(key, signal);
-  if (!file) return undefined;
-  const chunks: Uint8Array[] = [];
-  let bytes = 0;
-  for await (const chunk of file.body) {
-    bytes += chunk.length;
-    if (bytes > maxBytes) throw new CodedError("limit_exceeded", "a file of the backup is too large", { key, maxBytes });
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks);
+  const tooLarge = () => new CodedError("limit_exceeded", "a file of the backup is too large", { key, maxBytes });
+  return file && (await readWholeBody(file.body, maxBytes, tooLarge));
 }
 
 /** The name of the entry that was written last. On a tie, the last by name wins, as in Gitaly. */

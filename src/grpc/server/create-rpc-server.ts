@@ -1,12 +1,11 @@
 import { logVerbosity, type ServiceDefinition, setLogVerbosity, status } from "@grpc/grpc-js";
-import { abortable, type Clock, CodedError, MemoryBudget, neverAborted, type Placement, type Random, randomHex } from "../../base/index.ts";
-import { Acceptor, type ClientTls, type ListenerAddress, type NodeTls } from "../../network/index.ts";
-import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
+import { abortable, type Clock, CodedError, MemoryBudget, neverAborted, type Random, randomHex } from "../../base/index.ts";
+import { Acceptor, type ListenerAddress, type NodeTls } from "../../network/index.ts";
+import type { Logger, Tracer } from "../../observability/index.ts";
 import type { Pipeline } from "../../policy/admission/index.ts";
 import type { GrpcAccess } from "../../policy/auth/index.ts";
 import type { CallLimits } from "../../policy/limits/index.ts";
 import { methodRoute, readDescriptorSet, requestReader, serviceDefinitions } from "../../proto/index.ts";
-import type { MemberView, ReadSpread } from "../../routing/index.ts";
 import { callPermits } from "./call-permits.ts";
 import { defaultTimeoutOf, parseGrpcTimeout } from "./deadline.ts";
 import { statusTrailers } from "./errors.ts";
@@ -20,8 +19,9 @@ import { trace } from "./interceptors/trace.ts";
 import { log } from "./observers/log.ts";
 import { metrics } from "./observers/metrics.ts";
 import { pushCallback } from "./push-callback.ts";
-import { redirect } from "./redirect.ts";
+import { type RedirectDeps, redirect } from "./redirect.ts";
 import { reflectionService } from "./reflection/reflection-service.ts";
+import type { RelayDeps } from "./relay/peer-connection.ts";
 import { Relay, relayToOwners } from "./relay/relay.ts";
 import { Response } from "./response.ts";
 import { defaultRpcOptions, type RpcOptions } from "./rpc-options.ts";
@@ -30,7 +30,7 @@ import { type CallStep, type Interceptor, metadataText, type RpcMethod } from ".
 import { demuxConnections } from "./sidechannel/demux-connections.ts";
 import { Connections, type OnCall } from "./wire/connections.ts";
 
-export interface RpcDeps {
+export interface RpcDeps extends Omit<RedirectDeps, "relayToOwners">, Omit<RelayDeps, "access"> {
   /** Authenticates calls. Undefined if authentication is disabled. */
   readonly access: GrpcAccess | undefined;
   readonly limits: CallLimits;
@@ -40,17 +40,7 @@ export interface RpcDeps {
   readonly memory?: MemoryBudget | undefined;
   readonly services: ServiceMap;
   readonly logger: Logger;
-  readonly metrics: Metrics;
-  readonly clock: Clock;
   readonly random: Random;
-  /** The cluster's members as this node sees them now. */
-  readonly view: () => MemberView;
-  /** Where the repository is served. */
-  readonly placementOf: (relativePath: string) => Placement;
-  /** Chooses the owners that reads are sent to. Default: the first one. */
-  readonly spread?: ReadSpread | undefined;
-  /** This node's certificates for relayed calls. Default: the system's CAs. */
-  readonly tls?: (() => ClientTls) | undefined;
   readonly nodeName: string;
   /** The storages that requests may name. */
   readonly storageNames: readonly string[];

@@ -7,7 +7,8 @@ import { applyBfgObjectMapStream } from "./cleanup/apply-bfg-object-map-stream.t
 import { rewriteHistory } from "./cleanup/rewrite-history.ts";
 import { clusterService } from "./cluster/cluster-service.ts";
 import { commitService } from "./commit/commit-service.ts";
-import { conflictsService } from "./conflicts/conflicts-service.ts";
+import { listConflictFiles } from "./conflicts/list-conflict-files.ts";
+import { resolveConflicts } from "./conflicts/resolve-conflicts.ts";
 import { diffService } from "./diff/diff-service.ts";
 import { walkRepos } from "./internal-gitaly/walk-repos.ts";
 import { objectPoolService } from "./object-pool/object-pool-service.ts";
@@ -30,7 +31,7 @@ export function createServices(deps: ServicesDeps): ServiceMap {
     "gitaly.CommitService": commitService(deps),
     "gitaly.DiffService": diffService(deps),
     "gitaly.OperationService": operationService(deps),
-    "gitaly.ConflictsService": conflictsService(deps),
+    "gitaly.ConflictsService": { ListConflictFiles: listConflictFiles(deps), ResolveConflicts: resolveConflicts(deps) },
     "gitaly.ObjectPoolService": objectPoolService(deps),
     "gitaly.AnalysisService": { CheckBlobsGenerated: checkBlobsGenerated(deps) },
     "gitaly.BackupService": { WriteBackupID: writeBackupId(deps), ReadLatestBackupID: readLatestBackupId(deps) },

@@ -2,16 +2,19 @@ import type { ByteString } from "../../base/index.ts";
 
 const empty = Buffer.alloc(0);
 
+/** Bytes that are streamed, or in memory already. */
+export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+
 /** A pull-based reader of a byte stream. `chunk` and `at` are public for callers that scan many bytes at once. */
 export class ByteStream {
   /** The buffered bytes. */
   chunk: Buffer = empty;
   /** The offset of the first unread byte in `chunk`. */
   at = 0;
-  readonly #source: AsyncIterator<Uint8Array>;
+  readonly #source: AsyncIterator<Uint8Array> | Iterator<Uint8Array>;
 
-  constructor(source: AsyncIterable<Uint8Array>) {
-    this.#source = source[Symbol.asyncIterator]();
+  constructor(source: Chunks) {
+    this.#source = Symbol.asyncIterator in source ? source[Symbol.asyncIterator]() : source[Symbol.iterator]();
   }
 
   /** Waits until `count` bytes can be read. Returns false if the stream ends before. */
@@ -68,7 +71,7 @@ export class ByteStream {
 }
 
 /** Buffers the content of a small file. */
-export async function readAll(content: AsyncIterable<Uint8Array>): Promise<Buffer> {
+export async function readAll(content: Chunks): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
   for await (const chunk of content) chunks.push(chunk);
   return Buffer.concat(chunks);

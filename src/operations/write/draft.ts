@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { CodedError } from "../../base/index.ts";
+import { CodedError, readWholeBody } from "../../base/index.ts";
 import {
   type GitObject,
   makePack,
@@ -69,14 +69,8 @@ export class Draft implements AsyncDisposable {
 
   /** Returns the whole output of a command. Errors: `limit_exceeded`, those of `output`. */
   async read(command: ReadCommand, signal: AbortSignal): Promise<Buffer> {
-    const chunks: Uint8Array[] = [];
-    let bytes = 0;
-    for await (const chunk of this.output(command, signal)) {
-      chunks.push(chunk);
-      bytes += chunk.length;
-      if (bytes > maxReadBytes) throw new CodedError("limit_exceeded", "the object is too large to be read", { maxReadBytes });
-    }
-    return Buffer.concat(chunks);
+    const tooLarge = () => new CodedError("limit_exceeded", "the object is too large to be read", { maxReadBytes });
+    return await readWholeBody(this.output(command, signal), maxReadBytes, tooLarge);
   }
 
   /** Returns the id of the object. */

@@ -2,14 +2,8 @@ import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Clock } from "../../../base/index.ts";
 import { peekFirstBytes } from "../../../network/index.ts";
+import type { RpcOptions } from "../rpc-options.ts";
 import { Backchannel } from "./backchannel.ts";
-
-export interface ConnectionOptions {
-  /** Bytes that a client may upload before the server acknowledges them. */
-  readonly windowBytes: number;
-  /** How long a client may take to send its first bytes. */
-  readonly firstBytesMs: number;
-}
 
 /** GitLab's clients start with this string. All other clients start with HTTP/2. */
 export const backchannelMagic = "backchannel";
@@ -19,7 +13,7 @@ export const backchannelMagic = "backchannel";
  * its yamux streams.
  */
 export function demuxConnections(
-  { windowBytes, firstBytesMs }: ConnectionOptions,
+  { windowBytes, firstBytesMs }: Pick<RpcOptions, "windowBytes" | "firstBytesMs">,
   clock: Clock,
   serve: (calls: Duplex, backchannel?: Backchannel) => void,
 ): (socket: Socket) => void {

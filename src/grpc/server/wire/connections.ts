@@ -10,16 +10,10 @@ import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Clock } from "../../../base/index.ts";
 import { peerOf } from "../peer.ts";
+import type { RpcOptions } from "../rpc-options.ts";
 import type { Backchannel } from "../sidechannel/backchannel.ts";
 
-export interface ConnectionsOptions {
-  /** Maximum number of open calls per connection. */
-  readonly maxStreamsPerConnection: number;
-  /** Bytes that a client may upload before the server acknowledges them, per connection and per call. */
-  readonly windowBytes: number;
-  /** The server pings a connection at this interval, and closes it if there is no response within 20 seconds. */
-  readonly keepaliveMs: number;
-}
+type ConnectionsOptions = Pick<RpcOptions, "maxStreamsPerConnection" | "windowBytes" | "keepaliveMs">;
 
 /** What all calls of a connection have in common. */
 export interface Connection {

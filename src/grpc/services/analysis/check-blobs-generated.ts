@@ -1,9 +1,10 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
-import { generatedHeadBytes, isGenerated, openObject } from "../../../operations/read/index.ts";
+import { generatedHeadBytes, isGenerated, openObject, readAll } from "../../../operations/read/index.ts";
 import { checkRevision } from "../../../refs/index.ts";
-import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
+import type { RepositoryVersion } from "../../../repository/index.ts";
+import type { CallContext, RequestOf, ResponseOf } from "../../server/index.ts";
 import { chunked } from "../chunked.ts";
+import { requestsWithVersion } from "../commit/requests-with-version.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -12,11 +13,7 @@ type Request = RequestOf<"CheckBlobsGenerated">;
 /** CheckBlobsGenerated: which blobs are generated files. Each request gets its own responses. */
 export function checkBlobsGenerated(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (requests: AsyncIterable<Request>, call: CallContext): AsyncGenerator<ResponseOf<"CheckBlobsGenerated">> {
-    const messages = requests[Symbol.asyncIterator]();
-    let next = await messages.next();
-    await using version = await openForRead(deps, targetRepository(next.done ? null : next.value.repository, deps.storageNames), call);
-    for (; !next.done; next = await messages.next()) {
-      const request = next.value;
+    for await (const { request, version } of requestsWithVersion(deps, requests, call)) {
       withErrorPrefix("validating request", () => check(request));
       const results: { revision: Buffer; generated: boolean }[] = [];
       for (const { revision, path } of request.blobs) {
@@ -45,7 +42,5 @@ async function readBlobHead(version: RepositoryVersion, revision: ByteString, si
   const object = name === undefined ? undefined : await openObject(version, name, generatedHeadBytes, signal);
   if (!object) throw new CodedError("not_found", "reading object: object not found");
   if (object.type !== "blob") throw new CodedError("invalid_argument", "object is not a blob");
-  let head = "";
-  for await (const chunk of object.chunks) head += Buffer.from(chunk).toString("latin1");
-  return head;
+  return (await readAll(object.chunks)).toString("latin1");
 }

@@ -1,20 +1,16 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
 import { mapAhead, openObject } from "../../../operations/read/index.ts";
+import type { _gitaly_ListBlobsResponse_Blob as BlobItem } from "../../../proto/gen/gitaly/ListBlobsResponse.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
+import { blobMessages } from "../blob-messages.ts";
 import { chunkedAsync } from "../chunked.ts";
-import { dataMessages } from "../smart-http/byte-messages.ts";
-
-/** An item of a blob list: a blob, or a continuation of the previous one. */
-interface BlobItem {
-  readonly oid?: string;
-  readonly size?: string;
-  readonly data?: Uint8Array;
-  readonly path?: Buffer;
-}
 
 const overheadBytes = 96;
 
-/** The blobs in groups that fit into a message, each truncated to `limitBytes` unless that is negative. */
+/**
+ * The blobs in groups that fit into a message, each truncated to `limitBytes` unless that is negative. An item without an id continues the
+ * previous one.
+ */
 export function blobItems(
   version: RepositoryVersion,
   blobs: AsyncIterable<{ readonly oid: string; readonly path?: ByteString }>,
@@ -28,12 +24,8 @@ export function blobItems(
   });
   const items = (async function* (): AsyncGenerator<BlobItem> {
     for await (const { object, ...withPath } of opened) {
-      let head: BlobItem | undefined = { oid: object.oid, size: String(object.sizeBytes) };
-      for await (const { data } of dataMessages(object.chunks)) {
-        yield { ...head, data, ...withPath };
-        head = undefined;
-      }
-      if (head) yield { ...head, ...withPath };
+      const head = { oid: object.oid, size: String(object.sizeBytes) };
+      for await (const item of blobMessages(head, object.chunks)) yield { ...item, ...withPath };
     }
   })();
   return chunkedAsync(items, ({ data, path }) => (data?.length ?? 0) + (path?.length ?? 0) + overheadBytes);

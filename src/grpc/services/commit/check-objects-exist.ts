@@ -1,11 +1,8 @@
 import type { ByteString } from "../../../base/index.ts";
 import { checkRevisions, mapAhead, splitRevisionPath } from "../../../operations/read/index.ts";
-import type {
-  CheckObjectsExistResponse,
-  _gitaly_CheckObjectsExistResponse_RevisionExistence as RevisionExistence,
-} from "../../../proto/gen/gitaly/CheckObjectsExistResponse.ts";
+import type { _gitaly_CheckObjectsExistResponse_RevisionExistence as RevisionExistence } from "../../../proto/gen/gitaly/CheckObjectsExistResponse.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import type { CallContext, RequestOf } from "../../server/index.ts";
+import type { CallContext, RequestOf, ResponseOf } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
@@ -17,7 +14,7 @@ export function checkObjectsExist(deps: Pick<ServicesDeps, "repositories" | "sto
   return async function* (
     requests: AsyncIterable<RequestOf<"CheckObjectsExist">>,
     call: CallContext,
-  ): AsyncGenerator<CheckObjectsExistResponse> {
+  ): AsyncGenerator<ResponseOf<"CheckObjectsExist">> {
     async function* results(): AsyncGenerator<RevisionExistence> {
       for await (const { request, version } of requestsWithVersion(deps, requests, call)) {
         await byteStrings(request.revisions, (revision) =>

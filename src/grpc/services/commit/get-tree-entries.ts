@@ -84,14 +84,8 @@ export function getTreeEntries(deps: Pick<ServicesDeps, "repositories" | "storag
     // Each part takes a walk through the history.
     for await (const part of history && !recursive ? [await allEntries(parts)] : parts) {
       const directories = withFlatPaths ? part.filter(({ type }) => type === "tree") : [];
-      const lastCommits =
-        history &&
-        (await lastCommitsOf(
-          cache,
-          history,
-          part.map((entry) => below + entry.path),
-          call.signal,
-        ));
+      const paths = history ? part.map((entry) => below + entry.path) : [];
+      const lastCommits = history && (await lastCommitsOf(cache, history, paths, call.signal));
       const flatPaths = mapAhead(directories, (entry) => flatPath(version, entry, call.signal));
       const messages: TreeEntry[] = [];
       for (const entry of part) {
@@ -166,14 +160,8 @@ function messageOf(
 }
 
 function sizeOf({ oid = "", path, flatPath, commitOid = "", lastCommit }: TreeEntry): number {
-  return (
-    (lastCommit ? commitBytes(lastCommit) : 0) +
-    oid.length +
-    (path?.length ?? 0) +
-    (flatPath?.length ?? 0) +
-    3 * commitOid.length +
-    overheadBytes
-  );
+  const textBytes = oid.length + (path?.length ?? 0) + (flatPath?.length ?? 0) + 3 * commitOid.length;
+  return textBytes + (lastCommit ? commitBytes(lastCommit) : 0) + overheadBytes;
 }
 
 /** The last commit that changed each of these paths, which may lie in different directories. */

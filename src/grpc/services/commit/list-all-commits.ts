@@ -1,6 +1,8 @@
 import { listAll } from "../../../operations/read/index.ts";
-import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
+import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
+import { take } from "../blob/blob-items.ts";
+import { chunkedAsync } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
 
@@ -13,26 +15,11 @@ export function listAllCommits(deps: Pick<ServicesDeps, "repositories" | "storag
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call);
     const { pageToken = "", limit = 0 } = request.paginationParams ?? {};
-    const oids = page(version, { after: pageToken, limit }, call.signal);
+    const afterToken = (async function* () {
+      for await (const { oid } of listAll(version, { type: "commit", isSorted: true }, call.signal)) if (oid > pageToken) yield oid;
+    })();
+    // As in Gitaly, a limit of 0 means all, and so does a negative one.
+    const oids = chunkedAsync(take(afterToken, limit), () => 1, batchSize);
     for await (const commits of commitGroups(version, oids, call.signal)) yield { commits };
   };
-}
-
-/** As in Gitaly, a limit of 0 means all, and so does a negative one. */
-async function* page(
-  version: RepositoryVersion,
-  { after, limit }: { readonly after: string; readonly limit: number },
-  signal: AbortSignal,
-): AsyncGenerator<readonly string[]> {
-  let count = 0;
-  let batch: string[] = [];
-  for await (const { oid } of listAll(version, { type: "commit", isSorted: true }, signal)) {
-    if (oid <= after) continue;
-    batch.push(oid);
-    if (++count === limit) break;
-    if (batch.length < batchSize) continue;
-    yield batch;
-    batch = [];
-  }
-  yield batch;
 }

@@ -1,6 +1,5 @@
-import { CodedError, type MemoryReservation, outlineJson, parseJson, type RepositoryName, toByteString } from "../../../base/index.ts";
+import { CodedError, type MemoryReservation, outlineJson, parseJson, toByteString } from "../../../base/index.ts";
 import { Draft, type Resolution, resolveConflicts as resolve, UnresolvedConflict } from "../../../operations/write/index.ts";
-import type { ResolveConflictsRequestHeader__Output } from "../../../proto/gen/gitaly/ResolveConflictsRequestHeader.ts";
 import { pushRef } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
@@ -44,7 +43,10 @@ export function resolveConflicts(deps: Deps) {
       throw new CodedError("internal", "Rugged::InvalidError: unable to parse OID - contains invalid characters");
     }
     await using draft = await Draft.begin(write.base);
-    await fetchTarget(deps, name, draft, header, call);
+    if (!(await write.base.describeObject(theirs, {}, signal))) {
+      const start = { repository: header.targetRepository, name: header.targetBranch.toString("latin1"), target: name };
+      await fetchStart(deps, draft, start, call);
+    }
     let newOid: string;
     try {
       const signer = header.sign ? deps.signer : undefined;
@@ -60,18 +62,6 @@ export function resolveConflicts(deps: Deps) {
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };
-}
-
-/** Fetches the target branch from its repository, unless the draft's repository has the commit. */
-async function fetchTarget(
-  deps: Deps,
-  name: RepositoryName,
-  draft: Draft,
-  { targetRepository: repository, targetBranch, theirCommitOid }: ResolveConflictsRequestHeader__Output,
-  call: CallContext,
-): Promise<void> {
-  if (await draft.base.describeObject(theirCommitOid, {}, call.signal)) return;
-  await fetchStart(deps, draft, { repository, name: targetBranch.toString("latin1"), target: name }, call);
 }
 
 async function readResolutions(

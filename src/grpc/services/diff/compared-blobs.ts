@@ -59,10 +59,12 @@ export async function comparedBlobs(
     const left = await findBlob(leftBlob.toString("latin1"), "left", version, signal);
     const right = await findBlob(rightBlob.toString("latin1"), "right", version, signal);
     if (left.oid === right.oid) throw new CodedError("invalid_argument", "left and right blob revisions resolve to same OID");
+    // Each file needs a name. Attributes apply only to blobs that were named by a path.
+    const name = left.path ?? right.path ?? String(at).padStart(8, "0");
     files.push({
       status: isZeroOid(left.oid) ? "A" : isZeroOid(right.oid) ? "D" : "M",
-      // Each file needs a name. Attributes apply only to blobs that were named by a path.
-      ...onePath(left.path ?? right.path ?? String(at).padStart(8, "0")),
+      path: name,
+      oldPath: name,
       oldMode: fileMode,
       mode: fileMode,
       oldOid: left.oid,
@@ -72,10 +74,6 @@ export async function comparedBlobs(
     binary.push({ line, isForced: await isForced([left.path, right.path]) });
   }
   return { files, binary };
-}
-
-function onePath(path: ByteString): Pick<ChangedFile, "path" | "oldPath"> {
-  return { path, oldPath: path };
 }
 
 /** Errors: `invalid_argument`. */

@@ -2,12 +2,10 @@ import { CodedError, toByteString } from "../../../base/index.ts";
 import type { TreePair } from "../../../operations/read/index.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
+import type { RequestOf } from "../../server/index.ts";
 
 /** The fields of requests that compare two commits. */
-interface ComparedFields {
-  readonly leftCommitId: string;
-  readonly rightCommitId: string;
-}
+type ComparedFields = Pick<RequestOf<"CommitDiff">, "leftCommitId" | "rightCommitId">;
 
 /** Errors: `invalid_argument`. */
 export function checkCompared({ leftCommitId, rightCommitId }: ComparedFields): void {

@@ -28,7 +28,7 @@ export async function startOfCommit(
   signal: AbortSignal,
 ): Promise<StartOfCommit> {
   const parent = await findParent(header, base, start, signal);
-  const tip = base.refs.get(refOf(header.branchName))?.oid;
+  const tip = base.refs.get(`refs/heads/${header.branchName.toString("latin1")}`)?.oid;
   const zero = zeroOid(base.objectFormat);
   const isLocal = !start || parent === undefined || (await base.describeObject(parent, {}, signal)) !== undefined;
   return { parent, oldOid: tip === undefined ? zero : header.force ? tip : (parent ?? zero), isLocal };
@@ -54,8 +54,4 @@ async function findParent(
     throw new CodedError("internal", "resolve parent commit: reference not found");
   }
   return tip;
-}
-
-function refOf(branch: Buffer): string {
-  return `refs/heads/${branch.toString("latin1")}`;
 }

@@ -1,10 +1,10 @@
-import { CodedError } from "../../../base/index.ts";
 import { readMailmap } from "../../../operations/read/index.ts";
 import { zeroOid } from "../../../refs/index.ts";
 import { pushRef } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-required.ts";
 import { parseCommit } from "../commit/parse-commit.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { findStart } from "./find-start.ts";
@@ -15,12 +15,10 @@ const refusalFormat = { type: "gitaly.UserCreateBranchError", hook: "creation de
 /** UserCreateBranch: creates a branch at the commit that a revision names. */
 export function userCreateBranch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: RequestOf<"UserCreateBranch">, call: CallContext): Promise<ResponseOf<"UserCreateBranch">> => {
-    const { repository, branchName, user, startPoint } = request;
     const { signal } = call;
-    const name = targetRepository(repository, deps.storageNames);
-    if (branchName.length === 0) throw new CodedError("invalid_argument", "empty branch name");
-    if (!user) throw new CodedError("invalid_argument", "empty user");
-    if (startPoint.length === 0) throw new CodedError("invalid_argument", "empty start point");
+    const name = targetRepository(request.repository, deps.storageNames);
+    checkRequired(request, { branchName: "empty branch name", user: "empty user", startPoint: "empty start point" });
+    const { repository, branchName, user, startPoint } = request;
     await using write = await deps.repositories().write(name, signal, userCallerOf(call, repository, user));
     const { base } = write;
     const commit = await findStart(startPoint.toString("latin1"), (start) => base.readObject(start, { as: "commit" }, signal));

@@ -45,13 +45,8 @@ export function userMergeBranch(deps: Deps) {
     yield { commitId };
     const { apply } = await nextMessage(messages);
     if (!apply) throw new CodedError("failed_precondition", "merge aborted by client");
-    await pushRef(
-      write,
-      { ref, oldOid: ours, newOid: commitId },
-      [],
-      signal,
-      await draft.toPush(commitId, [ours, theirs.oid], signal),
-    ).catch((error: unknown) => {
+    const update = { ref, oldOid: ours, newOid: commitId };
+    await pushRef(write, update, [], signal, await draft.toPush(commitId, [ours, theirs.oid], signal)).catch((error: unknown) => {
       throw toRefusalError(error, refusalFormat, user.glId);
     });
     await new CallerConsistency(deps, call).changed(name);

@@ -34,13 +34,8 @@ export function userRebaseToRef(deps: Pick<ServicesDeps, "repositories" | "clock
       const text = `failed to rebase ${branch} on ${upstream} while preparing ${displayText(ref)} due to conflict`;
       throw new CodedError("failed_precondition", text, error.fields);
     });
-    await moveTargetRef(
-      write,
-      { ref, oldOid, newOid: commitId },
-      await draft.toPush(commitId, [upstream, branch], signal),
-      "could",
-      signal,
-    );
+    const objects = await draft.toPush(commitId, [upstream, branch], signal);
+    await moveTargetRef(write, { ref, oldOid, newOid: commitId }, objects, "could", signal);
     await new CallerConsistency(deps, call).changed(name);
     return { commitId };
   };

@@ -4,6 +4,7 @@ import { HooksRefused, pushRef, RefRefused } from "../../../repository/index.ts"
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-required.ts";
 import { objectIdProblem } from "../object-id.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { hookText } from "./refusal-error.ts";
@@ -11,12 +12,9 @@ import { hookText } from "./refusal-error.ts";
 /** UserUpdateBranch: updates a branch from one commit to any other. The all-zero id means "no branch". */
 export function userUpdateBranch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: RequestOf<"UserUpdateBranch">, call: CallContext): Promise<ResponseOf<"UserUpdateBranch">> => {
+    const name = targetRepository(request.repository, deps.storageNames);
+    checkRequired(request, { user: "empty user", branchName: "empty branch name", oldrev: "empty oldrev", newrev: "empty newrev" });
     const { repository, branchName, user, newrev, oldrev } = request;
-    const name = targetRepository(repository, deps.storageNames);
-    if (!user) throw new CodedError("invalid_argument", "empty user");
-    if (branchName.length === 0) throw new CodedError("invalid_argument", "empty branch name");
-    if (oldrev.length === 0) throw new CodedError("invalid_argument", "empty oldrev");
-    if (newrev.length === 0) throw new CodedError("invalid_argument", "empty newrev");
     await using write = await deps.repositories().write(name, call.signal, userCallerOf(call, repository, user));
     const { objectFormat } = write.base;
     const newOid = parseOid("newrev", newrev, objectFormat);

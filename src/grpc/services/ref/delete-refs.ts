@@ -35,17 +35,11 @@ export function deleteRefs(deps: Pick<ServicesDeps, "repositories" | "clock" | "
 }
 
 async function check(refs: readonly ByteString[], exceptPrefixes: readonly ByteString[]): Promise<void> {
-  const problem =
-    refs.length > 0 && exceptPrefixes.length > 0
-      ? "ExceptWithPrefix and Refs are mutually exclusive"
-      : refs.length === 0 && exceptPrefixes.length === 0
-        ? "empty ExceptWithPrefix and Refs"
-        : exceptPrefixes.includes("")
-          ? "empty prefix for exclusion"
-          : refs.includes("")
-            ? "empty ref"
-            : undefined;
-  if (problem !== undefined) throw new CodedError("invalid_argument", problem);
+  const refuse = (problem: string) => new CodedError("invalid_argument", problem);
+  if (refs.length > 0 && exceptPrefixes.length > 0) throw refuse("ExceptWithPrefix and Refs are mutually exclusive");
+  if (refs.length === 0 && exceptPrefixes.length === 0) throw refuse("empty ExceptWithPrefix and Refs");
+  if (exceptPrefixes.includes("")) throw refuse("empty prefix for exclusion");
+  if (refs.includes("")) throw refuse("empty ref");
   if (exceptPrefixes.length > maxKeptPrefixes)
     throw new CodedError("limit_exceeded", `ExceptWithPrefix may have at most ${maxKeptPrefixes} prefixes`);
   const invalid: Buffer[] = [];
@@ -88,11 +82,6 @@ function* deletionsExcept(
 function throwGitalyError(error: unknown): never {
   if (!(error instanceof RefRefused)) throw error;
   if (error.problem !== "locked") throw new CodedError("conflict", tryAgainMessage, error.fields);
-  const refs = [Buffer.from(error.update.ref, "latin1")];
-  throw new DetailedError(
-    "conflict",
-    tryAgainMessage,
-    { type: "gitaly.DeleteRefsError", message: { referencesLocked: { refs } } },
-    error.fields,
-  );
+  const message = { referencesLocked: { refs: [Buffer.from(error.update.ref, "latin1")] } };
+  throw new DetailedError("conflict", tryAgainMessage, { type: "gitaly.DeleteRefsError", message }, error.fields);
 }

@@ -1,10 +1,7 @@
 import { listReachable, readObjects } from "../../../operations/read/index.ts";
-import type {
-  GetTagSignaturesResponse,
-  _gitaly_GetTagSignaturesResponse_TagSignature as TagSignature,
-} from "../../../proto/gen/gitaly/GetTagSignaturesResponse.ts";
+import type { _gitaly_GetTagSignaturesResponse_TagSignature as TagSignature } from "../../../proto/gen/gitaly/GetTagSignaturesResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, type RequestOf, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { checkListRevisions } from "../blob/check-list-revisions.ts";
 import { chunkedAsync } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -13,7 +10,7 @@ const overheadBytes = 96;
 
 /** GetTagSignatures: the annotated tags among a list of revisions, each split into its signature and the signed content. */
 export function getTagSignatures(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: RequestOf<"GetTagSignatures">, call: CallContext): AsyncGenerator<GetTagSignaturesResponse> {
+  return async function* (request: RequestOf<"GetTagSignatures">, call: CallContext): AsyncGenerator<ResponseOf<"GetTagSignatures">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = await checkListRevisions(request.tagRevisions);
     await using version = await openForRead(deps, name, call);

@@ -1,13 +1,10 @@
 import { type ByteString, CodedError, onePerTurn } from "../../../base/index.ts";
 import { compileRefPattern, matchingRefs, objectDates, type RefOrder, selectRefs, sortRefs } from "../../../operations/read/index.ts";
-import type {
-  ListRefsRequest__Output,
-  _gitaly_ListRefsRequest_SortBy__Output as SortBy,
-} from "../../../proto/gen/gitaly/ListRefsRequest.ts";
+import type { _gitaly_ListRefsRequest_SortBy__Output as SortBy } from "../../../proto/gen/gitaly/ListRefsRequest.ts";
 import type { ListRefsResponse, _gitaly_ListRefsResponse_Reference as Reference } from "../../../proto/gen/gitaly/ListRefsResponse.ts";
 import { oidLength, type RefEntry } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, targetRepository } from "../../server/index.ts";
 import { chunked, chunkedBatches } from "../chunked.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -33,7 +30,7 @@ const referenceOverheadBytes = 48;
  * and its branch exists, HEAD comes first and does not count towards a page's limit.
  */
 export function listRefs(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: ListRefsRequest__Output, call: CallContext): AsyncGenerator<ListRefsResponse> {
+  return async function* (request: RequestOf<"ListRefs">, call: CallContext): AsyncGenerator<ListRefsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const { ignoreCase } = request;
     checkSort(request.sortBy);

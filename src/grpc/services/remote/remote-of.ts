@@ -1,13 +1,10 @@
 import { CodedError } from "../../../base/index.ts";
 import type { Remote } from "../../../git/index.ts";
+import type { Remote__Output } from "../../../proto/gen/gitaly/Remote.ts";
 
 /** Builds a remote from a request's remote parameters and SSH fields. */
 export function remoteOf(
-  {
-    url,
-    httpAuthorizationHeader,
-    resolvedAddress,
-  }: { readonly url: string; readonly httpAuthorizationHeader: string; readonly resolvedAddress: string },
+  { url, httpAuthorizationHeader, resolvedAddress }: Pick<Remote__Output, "url" | "httpAuthorizationHeader" | "resolvedAddress">,
   { sshKey, knownHosts }: { readonly sshKey: string; readonly knownHosts: string },
 ): Remote {
   return { url, authorization: httpAuthorizationHeader, resolvedAddress, sshKey, knownHosts };

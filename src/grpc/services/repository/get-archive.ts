@@ -28,7 +28,7 @@ export function getArchive(deps: Pick<ServicesDeps, "repositories" | "storageNam
     withErrorPrefix("invalid commitId", () => checkRevision(revision));
     if (!format) throw new CodedError("invalid_argument", "invalid format");
     await using version = await openForRead(deps, name, call);
-    const chosen = await resolveSelection(version, revision, { path, exclude, request }, call.signal);
+    const chosen = await resolveSelection(version, revision, { path, exclude }, request, call.signal);
     const project = { ...name, glRepository: request.repository?.glRepository ?? "" };
     const options = {
       format,
@@ -60,11 +60,8 @@ function cleanPath(path: ByteString): ByteString {
 async function resolveSelection(
   version: RepositoryVersion,
   revision: ByteString,
-  {
-    path,
-    exclude,
-    request,
-  }: { readonly path: ByteString; readonly exclude: readonly ByteString[]; readonly request: RequestOf<"GetArchive"> },
+  { path, exclude }: PathSelection & { readonly path: ByteString },
+  request: RequestOf<"GetArchive">,
   signal: AbortSignal,
 ): Promise<PathSelection & { readonly oid: string }> {
   const isRoot = path === ".";

@@ -1,12 +1,9 @@
 import { CodedError, displayText, nextSlice, Slices, toByteString } from "../../../base/index.ts";
 import { Attributes } from "../../../operations/read/index.ts";
-import type {
-  _gitaly_GetFileAttributesResponse_AttributeInfo as AttributeInfo,
-  GetFileAttributesResponse,
-} from "../../../proto/gen/gitaly/GetFileAttributesResponse.ts";
+import type { _gitaly_GetFileAttributesResponse_AttributeInfo as AttributeInfo } from "../../../proto/gen/gitaly/GetFileAttributesResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
-import { type CallContext, type RequestOf, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** Each may become an item of the one response. GitLab asks for one or two attributes of the files in a diff. */
@@ -14,7 +11,7 @@ const maxLookups = 200_000;
 
 /** GetFileAttributes: the git attributes of paths at a revision. Unspecified attributes are omitted. */
 export function getFileAttributes(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: RequestOf<"GetFileAttributes">, call: CallContext): Promise<GetFileAttributesResponse> => {
+  return async (request: RequestOf<"GetFileAttributes">, call: CallContext): Promise<ResponseOf<"GetFileAttributes">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.revision.length === 0) throw new CodedError("invalid_argument", "revision is required");
     if (request.paths.length === 0) throw new CodedError("invalid_argument", "file paths are required");

@@ -1,13 +1,10 @@
 import { type ByteString, CodedError, toByteString } from "../../../base/index.ts";
 import { treeOid } from "../../../git/index.ts";
 import { type ChangeStatus, changedFiles, fileSizes, type SizedFile } from "../../../operations/read/index.ts";
-import type {
-  GetRawChangesResponse,
-  _gitaly_GetRawChangesResponse_RawChange as RawChange,
-} from "../../../proto/gen/gitaly/GetRawChangesResponse.ts";
+import type { _gitaly_GetRawChangesResponse_RawChange as RawChange } from "../../../proto/gen/gitaly/GetRawChangesResponse.ts";
 import { checkRevision, isZeroOid } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
-import { type CallContext, type RequestOf, targetRepository } from "../../server/index.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { fileBytes } from "../diff/diff-messages.ts";
 import { quoted } from "../quoted.ts";
@@ -24,7 +21,7 @@ const operations = {
 
 /** GetRawChanges: the files that a push changed, with their sizes. The all-zero id means that the ref does not exist. */
 export function getRawChanges(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async function* (request: RequestOf<"GetRawChanges">, call: CallContext): AsyncGenerator<GetRawChangesResponse> {
+  return async function* (request: RequestOf<"GetRawChanges">, call: CallContext): AsyncGenerator<ResponseOf<"GetRawChanges">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const from = toByteString(request.fromRevision);
     const to = toByteString(request.toRevision);

@@ -1,9 +1,6 @@
 import { CodedError } from "../../../base/index.ts";
-import type {
-  OptimizeRepositoryRequest__Output,
-  _gitaly_OptimizeRepositoryRequest_Strategy__Output as Strategy,
-} from "../../../proto/gen/gitaly/OptimizeRepositoryRequest.ts";
-import { type CallContext, type ResponseOf, targetRepository } from "../../server/index.ts";
+import type { _gitaly_OptimizeRepositoryRequest_Strategy__Output as Strategy } from "../../../proto/gen/gitaly/OptimizeRepositoryRequest.ts";
+import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /**
@@ -11,7 +8,7 @@ import type { ServicesDeps } from "../services-deps.ts";
  * heuristic work.
  */
 export function optimizeRepository(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
-  return async (request: OptimizeRepositoryRequest__Output, call: CallContext): Promise<ResponseOf<"OptimizeRepository">> => {
+  return async (request: RequestOf<"OptimizeRepository">, call: CallContext): Promise<ResponseOf<"OptimizeRepository">> => {
     const name = targetRepository(request.repository, deps.storageNames);
     await deps.repositories().optimize(name, { all: isEager(request.strategy) }, call.signal);
     return {};

@@ -3,6 +3,7 @@ import { checkRevision, isRefName } from "../../../refs/index.ts";
 import { writeRef as write } from "../../../repository/index.ts";
 import { type CallContext, DetailedError, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
+import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** WriteRef: updates a ref, or points HEAD at another branch. No hooks run. An all-zero new revision deletes the ref. */
@@ -26,12 +27,7 @@ export function writeRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "st
 
 function parseRevision(field: string, value: Buffer): ByteString {
   const revision = value.toString("latin1");
-  try {
-    checkRevision(revision);
-  } catch (error) {
-    if (!CodedError.is(error, "invalid_argument")) throw error;
-    throw new CodedError("invalid_argument", `invalid ${field}: ${error.message}`, error.fields);
-  }
+  withErrorPrefix(`invalid ${field}`, () => checkRevision(revision));
   return revision;
 }
 

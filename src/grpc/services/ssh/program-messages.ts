@@ -1,14 +1,10 @@
 import type { ProgramOutput } from "../../../git/index.ts";
-import type { ExitStatus } from "../../../proto/gen/gitaly/ExitStatus.ts";
+import type { ResponseOf } from "../../server/index.ts";
 import { splitBytes } from "../chunked.ts";
 import { programFailure } from "./program-failure.ts";
 
 /** A response message of the SSH RPCs. Exactly one field is set. */
-export interface ProgramMessage {
-  readonly stdout?: Uint8Array;
-  readonly stderr?: Uint8Array;
-  readonly exitStatus?: ExitStatus;
-}
+type ProgramMessage = ResponseOf<"SSHUploadPack">;
 
 /** Converts a git process's output to messages. If it fails, its exit status is sent before the error. */
 export async function* programMessages(

@@ -1,5 +1,5 @@
 import { CodedError, decodeLfsPointer, lfsPointerCutoffBytes } from "../../../base/index.ts";
-import { readAll } from "../byte-stream.ts";
+import { type Chunks, readAll } from "../byte-stream.ts";
 import type { TarHeader, TarReader } from "./tar-reader.ts";
 
 /** The content of an LFS object. */
@@ -16,7 +16,7 @@ export type OpenLfsObject = (sha256: string, signal: AbortSignal) => Promise<Lfs
 export interface ArchivedFile {
   readonly header: TarHeader;
   readonly sizeBytes: number;
-  readonly content: AsyncIterable<Uint8Array>;
+  readonly content: Chunks;
 }
 
 /** The files of a tar archive, with LFS pointers replaced by their objects. A pointer to a missing object is left as it is. */
@@ -33,12 +33,8 @@ export async function* archivedFiles(tar: TarReader, openLfsObject: OpenLfsObjec
     if (lfsObject) {
       const lfsBytes = lfsObject.sizeBytes ?? pointer.size;
       yield { header, sizeBytes: lfsBytes, content: checkLength(lfsObject.content, lfsBytes) };
-    } else yield { header, sizeBytes, content: once(content) };
+    } else yield { header, sizeBytes, content: [content] };
   }
-}
-
-async function* once(content: Buffer): AsyncGenerator<Buffer> {
-  yield content;
 }
 
 /** An archive has the size before the content, so the two must match. */

@@ -1,4 +1,4 @@
-import { CodedError, displayText, toByteString } from "../../../base/index.ts";
+import { CodedError, displayText, readWholeBody, toByteString } from "../../../base/index.ts";
 import { type HookFile, maxHookBytes, maxHookFiles } from "../../../repository/index.ts";
 import { ByteStream, readAll } from "../byte-stream.ts";
 import { TarReader } from "./tar-reader.ts";
@@ -17,12 +17,10 @@ export function hookArchive(files: readonly HookFile[], modifiedSeconds: number)
     return {
       blocks: paxHeader({ path: name, sizeBytes: body.length, modifiedSeconds, mode, linkTarget }),
       sizeBytes: body.length,
-      content: toAsyncIterable([body]),
+      content: [body],
     };
   };
-  return writeTar(
-    toAsyncIterable([{ path: "", type: "directory", mode: 0o755, content: Buffer.alloc(0) } as const, ...files].map(toTarEntry)),
-  );
+  return writeTar([{ path: "", type: "directory", mode: 0o755, content: Buffer.alloc(0) } as const, ...files].map(toTarEntry));
 }
 
 /**
@@ -30,11 +28,11 @@ export function hookArchive(files: readonly HookFile[], modifiedSeconds: number)
  * `limit_exceeded`, those of the stream.
  */
 export async function readHookArchive(archive: AsyncIterable<Uint8Array>): Promise<readonly HookFile[]> {
-  const bytes = await readAll(bounded(archive));
+  const bytes = await readWholeBody(archive, maxArchiveBytes, tooLarge);
   if (bytes.length === 0) return [];
   const files: HookFile[] = [];
   try {
-    const reader = new TarReader(new ByteStream(toAsyncIterable([bytes])));
+    const reader = new TarReader(new ByteStream([bytes]));
     for (let header = await reader.next(); header; header = await reader.next()) {
       const { type, mode, linkTarget, blocks } = header;
       if (blocks.toString("latin1", blocks.length - 255, blocks.length - 250) !== "ustar") throw new Error("no tar header");
@@ -45,11 +43,8 @@ export async function readHookArchive(archive: AsyncIterable<Uint8Array>): Promi
       if (type === "other" && (isHook || name.endsWith("@LongLink"))) throw new Error("unsupported entry");
       if (!isHook || type === "other") continue;
       const path = displayText(name.slice(root.length));
-      if (
-        files.push({ path, type, mode: mode & 0o777, content: type === "link" ? Buffer.from(linkTarget, "latin1") : content }) >
-        maxHookFiles
-      )
-        break;
+      files.push({ path, type, mode: mode & 0o777, content: type === "link" ? Buffer.from(linkTarget, "latin1") : content });
+      if (files.length > maxHookFiles) break;
     }
   } catch {
     throw new CodedError("invalid_argument", "the hooks are not a ustar or pax archive of files, directories and symbolic links");
@@ -58,22 +53,9 @@ export async function readHookArchive(archive: AsyncIterable<Uint8Array>): Promi
   return files;
 }
 
-async function* bounded(archive: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  let sizeBytes = 0;
-  for await (const chunk of archive) {
-    sizeBytes += chunk.length;
-    if (sizeBytes > maxArchiveBytes) throw tooLarge();
-    yield chunk;
-  }
-}
-
 function tooLarge(): CodedError {
   return new CodedError("limit_exceeded", `custom hooks may have at most ${maxHookBytes} bytes in ${maxHookFiles} files`, {
     maxHookBytes,
     maxHookFiles,
   });
-}
-
-async function* toAsyncIterable<T>(items: readonly T[]): AsyncGenerator<T> {
-  yield* items;
 }

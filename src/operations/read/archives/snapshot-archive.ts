@@ -1,6 +1,7 @@
 import { type ByteString, mapInSlices } from "../../../base/index.ts";
 import { objectFiles } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
+import type { Chunks } from "../byte-stream.ts";
 import { type TarEntry, tarHeader, writeTar } from "./write-tar.ts";
 
 /**
@@ -13,7 +14,7 @@ export async function* snapshotArchive(
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   const { objectDir, shallowOids } = await version.read((view) => view.snapshot(signal), signal);
-  const toTarEntry = (path: ByteString, sizeBytes: number, content: AsyncIterable<Uint8Array>): TarEntry => ({
+  const toTarEntry = (path: ByteString, sizeBytes: number, content: Chunks): TarEntry => ({
     blocks: tarHeader(path, sizeBytes, modifiedSeconds),
     sizeBytes,
     content,
@@ -21,7 +22,7 @@ export async function* snapshotArchive(
   const files = async function* (): AsyncGenerator<TarEntry> {
     for await (const [path, text] of textFiles(version, shallowOids)) {
       const content = Buffer.from(text, "latin1");
-      yield toTarEntry(path, content.length, chunksOf(content));
+      yield toTarEntry(path, content.length, [content]);
     }
     for await (const { path, sizeBytes, content } of objectFiles(objectDir)) yield toTarEntry(`objects/${path}`, sizeBytes, content);
   };
@@ -45,8 +46,4 @@ async function* textFiles(
   const lines = await mapInSlices(refs.withPrefix("refs/"), ({ name, oid }) => (symbolicRefs.has(name) ? "" : `${oid} ${name}\n`));
   yield ["packed-refs", `# pack-refs with: sorted \n${lines.join("")}`];
   if (shallowOids.size > 0) yield ["shallow", Array.from(shallowOids, (oid) => `${oid}\n`).join("")];
-}
-
-async function* chunksOf(content: Buffer): AsyncGenerator<Uint8Array> {
-  if (content.length > 0) yield content;
 }

@@ -1,4 +1,5 @@
 import type { ByteString } from "../../../base/index.ts";
+import type { Chunks } from "../byte-stream.ts";
 import { padded } from "./tar-reader.ts";
 
 const nameBytes = 100;
@@ -19,11 +20,11 @@ const recordBytes = 10_240;
 export interface TarEntry {
   readonly blocks: Buffer;
   readonly sizeBytes: number;
-  readonly content: AsyncIterable<Uint8Array>;
+  readonly content: Chunks;
 }
 
 /** Writes a tar archive. */
-export async function* writeTar(files: AsyncIterable<TarEntry>): AsyncGenerator<Uint8Array> {
+export async function* writeTar(files: AsyncIterable<TarEntry> | Iterable<TarEntry>): AsyncGenerator<Uint8Array> {
   let total = 0;
   for await (const { blocks, sizeBytes, content } of files) {
     yield blocks;

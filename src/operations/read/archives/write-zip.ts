@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { promisify } from "node:util";
 import { createDeflateRaw, deflateRaw } from "node:zlib";
 import { type ByteString, crc32, pipeThrough } from "../../../base/index.ts";
-import { readAll } from "../byte-stream.ts";
+import { type Chunks, readAll } from "../byte-stream.ts";
 import type { ArchivedFile } from "./archived-files.ts";
 import type { TarHeader } from "./tar-reader.ts";
 
@@ -78,7 +78,7 @@ async function compressBuffered(header: TarHeader, content: Buffer) {
   return { packed: { header, crc: crc32(original), ...sizes, isDeflated, isStreamed: false }, content: stored };
 }
 
-async function* withCrc(content: AsyncIterable<Uint8Array>, sums: { crc: number }): AsyncGenerator<Uint8Array> {
+async function* withCrc(content: Chunks, sums: { crc: number }): AsyncGenerator<Uint8Array> {
   for await (const chunk of content) {
     sums.crc = crc32(chunk, sums.crc);
     yield chunk;

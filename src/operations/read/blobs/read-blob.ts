@@ -1,7 +1,7 @@
 import type { ByteString } from "../../../base/index.ts";
 import type { ObjectInfo } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { readAll } from "../byte-stream.ts";
+import { type Chunks, readAll } from "../byte-stream.ts";
 
 /** Blobs up to this size are read eagerly, so that many reads can be in flight. */
 const maxPrefetchBytes = 128 * 1024;
@@ -36,7 +36,7 @@ export async function* readBlob(
 /** An object of any size, with the requested content if it is a blob. */
 export interface OpenObject extends ObjectInfo {
   /** To be read once. */
-  readonly chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+  readonly chunks: Chunks;
 }
 
 /**

@@ -1,3 +1,5 @@
+import type { Chunks } from "../byte-stream.ts";
+
 /** Line numbers, from 1. Both lines are included. */
 export interface LineRange {
   readonly start: number;
@@ -5,11 +7,7 @@ export interface LineRange {
 }
 
 /** Yields the lines of a range, up to `limitBytes` of them; all if that is negative. Reads no further than it must. */
-export async function* selectLines(
-  chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-  { start, end }: LineRange,
-  limitBytes: number,
-): AsyncGenerator<Uint8Array> {
+export async function* selectLines(chunks: Chunks, { start, end }: LineRange, limitBytes: number): AsyncGenerator<Uint8Array> {
   let line = 1;
   let remainingBytes = limitBytes < 0 ? Number.POSITIVE_INFINITY : limitBytes;
   /** The offset in `chunk` at which line `wanted` begins, or the chunk's end. */

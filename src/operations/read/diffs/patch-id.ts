@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { type ByteString, CodedError } from "../../../base/index.ts";
 import { readLines, treeContent, treeOid } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
+import { readAll } from "../byte-stream.ts";
 import { diffTree } from "./diff-tree.ts";
 
 /** A tree; or a blob, with the path that it has in patches. */
@@ -38,11 +39,8 @@ async function gitPatchId(
   patch: AsyncIterable<Uint8Array>,
   signal: AbortSignal,
 ): Promise<string> {
-  let text = "";
-  for await (const chunk of version.output({ command: "patch-id", flags: ["--verbatim"], input: patch }, signal)) {
-    text += Buffer.from(chunk).toString("latin1");
-  }
-  return text.split(" ", 1)[0] ?? "";
+  const output = await readAll(version.output({ command: "patch-id", flags: ["--verbatim"], input: patch }, signal));
+  return output.toString("latin1").split(" ", 1)[0] ?? "";
 }
 
 /** Hashes all lines but hunk headers and blob ids, which change in a rebase. The ids of a binary file stand for its content. */

@@ -1,5 +1,5 @@
 import type { ByteString } from "../../../base/index.ts";
-import { isFullOid, shortRefName } from "../../../refs/index.ts";
+import { hasRefs, isFullOid, shortRefName } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 
 type Refs = Pick<RepositoryVersion, "refs" | "objectFormat">;
@@ -62,10 +62,7 @@ function fullRevision({ refs, objectFormat }: Refs, revision: ByteString): ByteS
 
 /** Whether any ref name continues after `revision` and a slash. */
 function hasRefsBelow(refs: RepositoryVersion["refs"], revision: ByteString): boolean {
-  return ["", "refs/heads/", "refs/tags/"].some((root) => {
-    const [first] = refs.withPrefix(`${root}${revision}/`);
-    return first !== undefined;
-  });
+  return ["", "refs/heads/", "refs/tags/"].some((root) => hasRefs(refs, `${root}${revision}/`));
 }
 
 /** Removes leading and trailing slashes, and collapses repeated ones. */

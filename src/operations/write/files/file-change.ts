@@ -1,5 +1,5 @@
 import type { ByteString } from "../../../base/index.ts";
-import { objectIdOf, typeOfMode } from "../../../git/index.ts";
+import { isSymbolicLink, objectIdOf, typeOfMode } from "../../../git/index.ts";
 import { FileRefused } from "./file-refused.ts";
 import type { NewContent } from "./new-contents.ts";
 import type { TreeDraft } from "./tree-draft.ts";
@@ -70,7 +70,7 @@ export async function applyChange(draft: TreeDraft, change: FileChange, signal: 
     }
     case "change mode": {
       const { mode, oid } = await fileAt(draft, path, signal);
-      const isLink = (mode & 0o170000) === 0o120000;
+      const isLink = isSymbolicLink(mode);
       return await draft.set(path, { mode: isLink && !change.isExecutable ? mode : modeOf(change.isExecutable), oid }, signal);
     }
   }

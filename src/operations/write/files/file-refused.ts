@@ -1,18 +1,6 @@
 import { type ByteString, type Code, CodedError } from "../../../base/index.ts";
 
-/** Why a file change is rejected. */
-export type FileProblem =
-  | "empty path"
-  | "invalid path"
-  | "outside the repository"
-  | "reserved path"
-  | "directory exists"
-  | "file exists"
-  | "file missing"
-  | "no submodule"
-  | "same commit";
-
-const codes: Readonly<Record<FileProblem, Code>> = {
+const codes = {
   "empty path": "invalid_argument",
   "invalid path": "invalid_argument",
   "outside the repository": "invalid_argument",
@@ -22,7 +10,10 @@ const codes: Readonly<Record<FileProblem, Code>> = {
   "file missing": "not_found",
   "no submodule": "not_found",
   "same commit": "already_exists",
-};
+} as const satisfies Readonly<Record<string, Code>>;
+
+/** Why a file change is rejected. */
+export type FileProblem = keyof typeof codes;
 
 /** A file change was rejected. */
 export class FileRefused extends CodedError {
