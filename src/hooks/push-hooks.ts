@@ -1,4 +1,5 @@
 import {
+  abortable,
   attribute,
   CodedError,
   linkSignals,
@@ -77,6 +78,8 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
   readonly #inFlight = new Map<string, OutboxEntry>();
   /** How many entries the last round has skipped. */
   #skipped = 0;
+  /** Aborts when there may be entries to take over. The round then leaves its deliveries running, so that none of them delays the next. */
+  #superseded = sharedAbortController();
   readonly #deliveries: TaskTracker;
   readonly #closing = sharedAbortController();
 
@@ -85,9 +88,10 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     this.#deliveries = new TaskTracker("hook_delivery", deps);
     this.backlog = new OutboxBacklog(deps.clock, deps.metrics);
     const work = (signal: AbortSignal) => this.#deliverPending(signal);
+    const onWake = () => this.#superseded.abort();
     const failureLog = { message: "cannot notify hooks of earlier pushes now" };
     this.task = new PeriodicTask(
-      { name: "hook_outbox", intervalMs: roundIntervalMs, firstDelayMs: 0, jitter: 0.5, work, failureLog },
+      { name: "hook_outbox", intervalMs: roundIntervalMs, firstDelayMs: 0, jitter: 0.5, work, failureLog, onWake },
       this.#deps,
     );
   }
@@ -141,6 +145,8 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
   async #deliverPending(signal: AbortSignal): Promise<void> {
     const { repositories, clock, random } = this.#deps;
     const backlog = this.backlog.entries;
+    this.#superseded = sharedAbortController();
+    using running = linkSignals(signal, this.#superseded.signal);
     await this.#renewRunning(signal);
     const gone = new Set(backlog.keys());
     const listed: PendingEntry[] = [];
@@ -152,14 +158,14 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     // In random order, so that entries which always fail do not starve the others.
     const left = [...shuffle(random, listed)];
     const counts: Record<DeliveryOutcome, number> = { done: 0, skipped: 0, backoff: 0, failed: 0 };
-    const mayContinue = () => !signal.aborted && counts.failed < maxFailures && counts.skipped + counts.backoff < maxDeferred;
+    const mayContinue = () => !running.signal.aborted && counts.failed < maxFailures && counts.skipped + counts.backoff < maxDeferred;
     const work = async () => {
       while (left.length > 0 && mayContinue()) counts[await this.#tryRedeliver(left.pop() as PendingEntry, signal)]++;
     };
     await Promise.all(Array.from({ length: maxConcurrentEntries }, work));
     signal.throwIfAborted();
     this.#skipped = counts.skipped;
-    for (const { id } of left) if (!backlog.has(id)) backlog.set(id, clock.now());
+    for (const { id } of running.signal.aborted ? [] : left) if (!backlog.has(id)) backlog.set(id, clock.now());
     if (counts.failed > 0) throw new CodedError("node_unavailable", "hooks have not accepted the notifications of earlier pushes");
   }
 
@@ -204,15 +210,17 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
       await outbox.remove(entry, signal);
       return "done";
     }
-    // The backoff grows, so that the retries do not add up for hooks that are down for long.
-    if (toldAtMs !== undefined && clock.now() - toldAtMs < toldAtMs - writtenAtMs - backoffSlackMs) return "backoff";
+    // The backoff grows, so that the retries do not add up for hooks that are down for long. A takeover or a restart tries at once.
+    const isRetry = toldAtMs !== undefined && this.backlog.entries.has(entry.id);
+    if (isRetry && clock.now() - toldAtMs < toldAtMs - writtenAtMs - backoffSlackMs) return "backoff";
     const applied: AppliedCommands = entry.moved ? entry : await outbox.appliedCommands(entry, signal);
     if (applied.openAfter !== undefined) {
       this.#recheck(Math.abs(clock.now() - writtenAtMs));
       if (applied.commands.length === 0) return "skipped";
     }
     const hooks = applied.commands.length > 0 ? await this.#hooksOf(entry.repository) : undefined;
-    if (hooks) return await this.#deliver(entry, applied, hooks, () => {}).recorded;
+    if (hooks)
+      return await abortable(this.#deliver(entry, applied, hooks, () => {}).recorded, this.#superseded.signal).catch(() => "skipped");
     await outbox.remove(entry, signal);
     return "done";
   }

@@ -18,6 +18,8 @@ export interface PeriodicTaskOptions {
   readonly retry?: { readonly firstMs: number; readonly maxMs: number };
   /** What a failure means to an operator. It is logged for the first failure, and again if the error changes. */
   readonly failureLog?: { readonly level?: "warn" | "error"; readonly message: string };
+  /** Called if the next run is wanted at once while one is in progress, which may then end early. */
+  readonly onWake?: () => void;
   /** Called after the last run, to await what the runs have started. */
   readonly onStop?: () => Promise<void>;
 }
@@ -77,6 +79,7 @@ export class PeriodicTask implements MonitoredTask {
 
   /** Brings the next run forward to at most `withinMs` from now. A run that is in progress does not count. */
   wake(withinMs = 0): void {
+    if (withinMs === 0 && this.#current) this.#options.onWake?.();
     if (this.#failure && this.#options.retry && !this.#current) return;
     if (this.#deps.clock.monotonic() + withinMs < this.#dueMs) this.#schedule(withinMs);
   }

@@ -133,8 +133,8 @@ test("a push is refused in time if the webhook hangs", async () => {
   node = await start();
 });
 
-/** Stops the node, and skips the backoff of each notice. Otherwise the next node may pass over it in its first round. */
-async function stopUntilDue(): Promise<void> {
+/** Stops the node for ten minutes. */
+async function stopForAWhile(): Promise<void> {
   await node[Symbol.asyncDispose]();
   skippedMs += 600_000;
 }
@@ -144,7 +144,7 @@ test("a webhook that could not hear of a push is told again", async () => {
   await using s = await scene();
   const oid = await s.work.commit("a.txt", "one\n");
   expect((await s.work.tryGit("push", "-q", "origin", "main")).code).toBe(0);
-  await stopUntilDue();
+  await stopForAWhile();
   calls = [];
   answer = (_call, response) => say(response, {});
   node = await start();
@@ -196,7 +196,7 @@ test("a push whose repository is damaged does not keep a webhook from hearing of
   }
   const hooks = join(node.root, damaged.path, "custom_hooks");
   await symlink(hooks, hooks);
-  await stopUntilDue();
+  await stopForAWhile();
   calls = [];
   answer = (_call, response) => say(response, {});
   node = await start();

@@ -143,3 +143,38 @@ test("many undecided entries delay the early round after an interrupted push", a
   stop.abort();
   await running;
 });
+
+test("a node that takes over an entry tries it at once, and then keeps its backoff", async () => {
+  const { outbox, entries } = memoryOutbox(() => ({ commands: [a] }));
+  const { clock, pushHooks, enqueue, notified } = nodeOn(outbox, async () => 500);
+  await (await enqueue())?.postReceive(undefined);
+  for (const entry of [...entries.values()])
+    entries.set(entry.id, { ...entry, writtenAtMs: clock.now() - 3_600_000, toldAtMs: clock.now() });
+  await expect(pushHooks.task.runOnce()).rejects.toThrow("hooks have not accepted");
+  await pushHooks.task.runOnce();
+  expect(notified).toEqual([[a.ref]]);
+});
+
+test("a listener that hangs does not delay a takeover", async () => {
+  let commands = [a];
+  const { outbox } = memoryOutbox(() => ({ commands }));
+  const [first, second, release] = [deferred(), deferred(), deferred<number>()];
+  const calls = [first, second];
+  const { clock, pushHooks, enqueue, notified } = nodeOn(outbox, () => {
+    calls.shift()?.resolve();
+    return release.promise;
+  });
+  await (await enqueue())?.postReceive(undefined);
+  const stop = new AbortController();
+  const running = pushHooks.task.run(stop.signal);
+  await first.promise;
+  commands = [b];
+  await (await enqueue())?.postReceive(undefined);
+  pushHooks.task.wake();
+  await clock.advance(0);
+  await second.promise;
+  expect(notified).toEqual([[a.ref], [b.ref]]);
+  release.resolve(200);
+  stop.abort();
+  await running;
+});
