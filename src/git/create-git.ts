@@ -113,7 +113,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     const { maxPackBytes, maxNewObjectBytes, maxCommandBytes, keepAliveMs } = all;
     const fsckByChecks = { strict: flagsFor({}), lenient: flagsFor(toleratedInImports) };
     const pushDeps = { gate, pool, treeDepths: new TreeDepths(), fsckFlags: fsckByChecks, maxPackBytes, maxNewObjectBytes };
-    const objects = new ObjectReader(all, pool);
+    const objects = new ObjectReader(all.maxObjectBytes, pool);
     const diffs = new DiffTreePool({ gate, pool, clock, random: deps.random, tasks: deps.tasks });
     const draftRemovals = new TaskTracker("draft_removal", deps);
     const createDraft: Git["createDraft"] = (format) => ObjectDraft.create(dir, format, draftRemovals);

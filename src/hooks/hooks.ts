@@ -1,8 +1,7 @@
 import { join } from "node:path";
-import { type Clock, CodedError, startDeadline } from "../base/index.ts";
-import type { Git, WriteToClient } from "../git/index.ts";
-import type { Logger, Tracer } from "../observability/index.ts";
-import type { HttpPost } from "../policy/auth/index.ts";
+import { CodedError, startDeadline } from "../base/index.ts";
+import type { WriteToClient } from "../git/index.ts";
+import type { Tracer } from "../observability/index.ts";
 import { gitlabAccess, gitlabCounter, gitlabListener } from "./gitlab.ts";
 import { GitlabClient, type GitlabOptions } from "./gitlab-client.ts";
 import {
@@ -15,8 +14,8 @@ import {
   type WithDirectories,
 } from "./hooked-push.ts";
 import { findScripts } from "./script-files.ts";
-import { scriptInspectors, scriptListener } from "./scripts.ts";
-import { type WebhooksOptions, webhookInspectors, webhookListener } from "./webhooks.ts";
+import { type ScriptsDeps, scriptInspectors, scriptListener } from "./scripts.ts";
+import { type WebhooksDeps, type WebhooksOptions, webhookInspectors, webhookListener } from "./webhooks.ts";
 
 export interface HooksOptions {
   /** The directory with the server hooks of all repositories. */
@@ -40,11 +39,7 @@ const defaultHooksOptions: HooksOptions = {
   maxOutputBytes: 65_536,
 };
 
-export interface HooksDeps {
-  readonly git: Pick<Git, "runHook">;
-  readonly post: HttpPost;
-  readonly clock: Clock;
-  readonly logger: Logger;
+export interface HooksDeps extends ScriptsDeps, WebhooksDeps {
   /** Undefined if tracing is disabled. */
   readonly tracer?: Tracer | undefined;
 }

@@ -82,7 +82,7 @@ async function* serveFetches(
   version: RepositoryVersion,
   request: FetchRequest,
   stdin: AsyncIterable<Uint8Array>,
-  { clock, limits }: Pick<GitSessionsDeps, "clock" | "limits">,
+  { clock, limits }: GitSessionsDeps,
 ): AsyncGenerator<ProgramOutput> {
   const { gitProtocol, hideRefs, onlyListed, caller, signal, negotiation = new Negotiation() } = request;
   const slow = sharedAbortController();

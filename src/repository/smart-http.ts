@@ -29,12 +29,8 @@ export interface SmartHttp {
   receivePack(request: SmartHttpRequest, body: AsyncIterable<Uint8Array>): Promise<AsyncIterable<Uint8Array>>;
 }
 
-export interface SmartHttpDeps {
-  /** Default: no limit on a client's concurrent fetches. */
-  readonly limits?: CallLimits;
-}
-
-export function createSmartHttp(repositories: () => Repositories, { limits }: SmartHttpDeps = {}): SmartHttp {
+/** Without `limits`, a client may run any number of fetches at once. */
+export function createSmartHttp(repositories: () => Repositories, { limits }: { readonly limits?: CallLimits } = {}): SmartHttp {
   const deps = { repositories };
   return {
     async infoRefs(service, request) {

@@ -5,11 +5,7 @@ import { type ProgramOutput, runInteractive } from "../processes/run-interactive
 import { delimPkt, encodePkt, flushPkt, PktReader } from "../protocol/pkt-line.ts";
 import { protocolVersion } from "../protocol/ref-advertisement.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
-import type { UploadPackOptions } from "./upload-pack.ts";
-
-export interface NegotiatedFetchLimits {
-  readonly maxRequestBytes: number;
-}
+import type { UploadPackLimits, UploadPackOptions } from "./upload-pack.ts";
 
 /** A client that wants more is passed to git before it has finished, so that its request is not buffered. */
 const maxHeldBytes = 64 * 1024;
@@ -22,7 +18,7 @@ const unlimited = { maxBytes: Number.MAX_SAFE_INTEGER };
  */
 export async function* negotiatedFetch(
   gate: ProcessGate,
-  { maxRequestBytes }: NegotiatedFetchLimits,
+  { maxRequestBytes }: UploadPackLimits,
   view: VersionView,
   stdin: AsyncIterable<Uint8Array>,
   { gitProtocol, signal, startPacking, onlyListed, hideRefs = [] }: UploadPackOptions,

@@ -20,21 +20,16 @@ const batchSize = 256;
 /** Larger trees are refused. */
 const maxTreeBytes = 64 * 1024 * 1024;
 
-export interface ObjectReaderOptions {
-  /** Larger objects are refused. Default: 64 MiB. */
-  readonly maxObjectBytes: number;
-}
-
 const noOids: ReadonlySet<string> = new Set();
 
 /** Reads single objects by revision. */
 export class ObjectReader {
-  readonly #options: ObjectReaderOptions;
+  readonly #maxObjectBytes: number;
   readonly #pool: CatfilePool;
   readonly #slices = new Slices();
 
-  constructor(options: ObjectReaderOptions, pool: CatfilePool) {
-    this.#options = options;
+  constructor(maxObjectBytes: number, pool: CatfilePool) {
+    this.#maxObjectBytes = maxObjectBytes;
     this.#pool = pool;
   }
 
@@ -50,11 +45,11 @@ export class ObjectReader {
         // This saves the size request. A path needs that request, because it may lead to a huge blob.
         const [small] = await catfile.smallContents([name], signal);
         if (small && lasting) catfile.cache(name, small);
-        if (small && small.sizeBytes <= this.#options.maxObjectBytes) return small;
+        if (small && small.sizeBytes <= this.#maxObjectBytes) return small;
       }
       const info = await (lasting ? catfile.cachedInfo(name, signal) : catfile.info(name, signal));
       if (!info) return undefined;
-      if (info.sizeBytes > this.#options.maxObjectBytes) {
+      if (info.sizeBytes > this.#maxObjectBytes) {
         throw new CodedError("limit_exceeded", "object is too large", { oid: info.oid, sizeBytes: info.sizeBytes });
       }
       const object = await catfile.contents(info.oid, signal);

@@ -10,10 +10,6 @@ export interface HelperSpawnerOptions {
   readonly dir: string;
 }
 
-export interface HelperSpawnerDeps {
-  readonly logger: Logger;
-}
-
 /** A child is tried with this many helpers. */
 const maxAttempts = 2;
 
@@ -27,7 +23,7 @@ export class HelperSpawner implements Spawner {
   readonly #running = new Set<HelperProcess>();
   #closed = false;
 
-  constructor(options: HelperSpawnerOptions, deps: HelperSpawnerDeps) {
+  constructor(options: HelperSpawnerOptions, deps: { readonly logger: Logger }) {
     this.#options = options;
     this.#logger = deps.logger;
   }

@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import { CodedError, type RepositoryName, zoneText } from "../../base/index.ts";
-import type { RepositoryCache } from "../../cache/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
 import {
   type CheckOptions,
@@ -33,9 +32,6 @@ import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts"
 
 export interface ClusteredGenerationsDeps extends PurgeDeps, CheckRepositoryDeps, SharedCatalogDeps {
   readonly storage: RepositoryStorage;
-  readonly cache: RepositoryCache;
-  /** Drops the objects of a repository that no ref reaches. */
-  readonly prune: (relativePath: string, signal: AbortSignal) => Promise<void>;
   /** Called after each change, to update the catalog. */
   readonly onChanged: (generation: Generation) => void;
 }

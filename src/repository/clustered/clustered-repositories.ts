@@ -2,9 +2,7 @@ import { join } from "node:path";
 import {
   type ByteString,
   type Caller,
-  type Clock,
   CodedError,
-  type Random,
   type RepositoryName,
   sharedAbortController,
   startDeadline,
@@ -15,10 +13,10 @@ import type { Catalog, CatalogCaller, CatalogQuery, CatalogToken } from "../../c
 import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
-import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
+import type { Metrics, Tracer } from "../../observability/index.ts";
 import { checkRefsDigest, type ProtectionChange, type PushRestrictions } from "../../refs/index.ts";
 import { type Generation, newestForClient, type PublicObjects, type RepositoryStorage } from "../../storage/index.ts";
-import { type MonitorDeps, type PeriodicTask, TaskTracker } from "../../tasks/index.ts";
+import { type PeriodicTask, type TaskDeps, TaskTracker } from "../../tasks/index.ts";
 import { checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import { HookCopies } from "../custom-hooks/hook-copies.ts";
 import type { Generations } from "../generations.ts";
@@ -66,13 +64,11 @@ export interface ClusteredRepositoriesOptions {
   readonly onOutage?: "fail" | "stale";
 }
 
-export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCaches">, SharedCatalogDeps, MonitorDeps {
+export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCaches">, SharedCatalogDeps, TaskDeps {
   readonly storage: RepositoryStorage;
   readonly cache: RepositoryCache;
   readonly git: Git;
   readonly catalog: Catalog;
-  readonly clock: Clock;
-  readonly logger: Logger;
   readonly metrics?: Metrics | undefined;
   readonly tracer?: Tracer | undefined;
   readonly hooks: Hooks;
@@ -80,7 +76,6 @@ export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCa
   readonly pushRestrictions?: PushRestrictions | undefined;
   /** Where stored custom hooks are unpacked to run. Default: this node does not run them. */
   readonly storedHooksDir?: string | undefined;
-  readonly random: Random;
   /** The store in which `storage` keeps the repositories. */
   readonly store: ObjectStore;
   /** The other nodes, whose hook outbox entries this one may have to deliver. */
@@ -143,14 +138,14 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
       pushHooks: this.#pushHooks,
       onCommitted: this.#onCommitted,
     };
-    this.#staleReads = options.onOutage === "stale" ? new StaleReads({}, deps) : undefined;
+    this.#staleReads = options.onOutage === "stale" ? new StaleReads(deps) : undefined;
     const { publicObjects } = deps;
-    this.#clonesFromStore = publicObjects && new ClonesFromStore({}, { ...deps, objects: publicObjects });
+    this.#clonesFromStore = publicObjects && new ClonesFromStore({ ...deps, objects: publicObjects });
     this.generations = new ClusteredGenerations({
       ...deps,
       attachments,
       hookCopies: this.#hookCopies,
-      onChanged: (generation) => this.#updateCatalog(generation, Promise.resolve()),
+      onChanged: (generation) => this.#updateCatalog(generation),
     });
   }
 
@@ -244,12 +239,11 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
 
   async fork(source: RepositoryName, target: RepositoryName, options: ForkOptions, signal: AbortSignal): Promise<void> {
     this.#checkWritable();
-    this.#updateCatalog(await forkClustered(source.relativePath, target.relativePath, options, this.#deps, signal), Promise.resolve());
+    this.#updateCatalog(await forkClustered(source.relativePath, target.relativePath, options, this.#deps, signal));
   }
 
   async setHead({ relativePath }: RepositoryName, head: ByteString, signal: AbortSignal): Promise<void> {
-    const generation = await this.#deps.storage.setHead(relativePath, head, signal);
-    this.#updateCatalog(generation, Promise.resolve());
+    this.#updateCatalog(await this.#deps.storage.setHead(relativePath, head, signal));
   }
 
   async setSymbolicRef(
@@ -258,11 +252,11 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     target: ByteString | undefined,
     signal: AbortSignal,
   ): Promise<void> {
-    this.#updateCatalog(await this.#deps.storage.setSymbolicRef(relativePath, ref, target, signal), Promise.resolve());
+    this.#updateCatalog(await this.#deps.storage.setSymbolicRef(relativePath, ref, target, signal));
   }
 
   async setProtection({ relativePath }: RepositoryName, change: ProtectionChange, signal: AbortSignal): Promise<void> {
-    this.#updateCatalog(await this.#deps.storage.setProtection(relativePath, change, signal), Promise.resolve());
+    this.#updateCatalog(await this.#deps.storage.setProtection(relativePath, change, signal));
   }
 
   async optimize({ relativePath }: RepositoryName, options: { readonly all: boolean }, signal: AbortSignal): Promise<void> {
@@ -299,7 +293,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     const removed = live && (await storage.removeExpired(path, signal));
     const newest = removed ?? live ?? (await storage.history(path, { limit: 1 }, signal))[0]?.generation;
     // Where there was nothing to remove, the catalog was behind.
-    if (newest?.state === "live") this.#updateCatalog(newest, Promise.resolve());
+    if (newest?.state === "live") this.#updateCatalog(newest);
     else if (newest) catalog.recordRemoved(path, newest.repoId, newest.n);
     return removed?.repoId;
   }
@@ -320,7 +314,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
 
   /** Call this with each lease record that this node writes, so that the catalog has the number of the newest generation. */
   noteLeaseRecord(generation: Generation): void {
-    this.#updateCatalog(generation, Promise.resolve());
+    this.#updateCatalog(generation);
   }
 
   /** Delivers pending outbox entries to the hooks. Undefined if this node runs none. */
@@ -353,7 +347,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   };
 
   /** Records a committed generation in the catalog once the cache has its pack. Reading the refs then downloads nothing. */
-  #updateCatalog(generation: Generation, cached: Promise<unknown>): void {
+  #updateCatalog(generation: Generation, cached?: Promise<unknown>): void {
     const record = async () => {
       await cached;
       using deadline = startDeadline(this.#deps.clock, recordTimeoutMs, this.#stop.signal);

@@ -1,5 +1,5 @@
 import { stat } from "node:fs/promises";
-import { type ByteString, isNotFound } from "../../base/index.ts";
+import { type ByteString, undefinedIfNotFound } from "../../base/index.ts";
 import { toPath } from "./file-stamp.ts";
 
 /** What every repository has. */
@@ -9,12 +9,7 @@ const parts = ["HEAD", "objects", "refs"];
 export async function missingParts(dir: ByteString): Promise<readonly string[]> {
   const missing: string[] = [];
   for (const part of parts) {
-    try {
-      await stat(toPath(`${dir}/${part}`));
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-      missing.push(part);
-    }
+    if (!(await stat(toPath(`${dir}/${part}`)).catch(undefinedIfNotFound))) missing.push(part);
   }
   return missing;
 }

@@ -1,5 +1,5 @@
 import { readdir } from "node:fs/promises";
-import { type ByteString, displayText, isNotFound, toByteString } from "../../base/index.ts";
+import { type ByteString, displayText, toByteString, undefinedIfNotFound } from "../../base/index.ts";
 import type { CatalogQuery } from "../../catalog/index.ts";
 import { toPath } from "./file-stamp.ts";
 import { missingParts } from "./is-repository.ts";
@@ -56,12 +56,7 @@ function overlapsRange(dir: ByteString, { prefix, after }: Range): boolean {
 }
 
 async function directoriesIn(path: ByteString): Promise<readonly ByteString[]> {
-  try {
-    const entries = await readdir(toPath(path), { encoding: "latin1", withFileTypes: true });
-    const names = entries.filter((entry) => entry.isDirectory()).map((entry) => entry.name as ByteString);
-    return names.filter((name) => !name.startsWith("+gitaly")).sort();
-  } catch (error) {
-    if (isNotFound(error)) return [];
-    throw error;
-  }
+  const entries = (await readdir(toPath(path), { encoding: "latin1", withFileTypes: true }).catch(undefinedIfNotFound)) ?? [];
+  const names = entries.filter((entry) => entry.isDirectory()).map((entry) => entry.name as ByteString);
+  return names.filter((name) => !name.startsWith("+gitaly")).sort();
 }

@@ -1,6 +1,7 @@
 import { chmod, lstat, mkdir, readdir, rename, rm, stat, utimes, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type Clock, CodedError, errnoOf, makeDir, type Random, randomHex, toByteString, undefinedIfNotFound } from "../../base/index.ts";
+import type { TaskDeps } from "../../tasks/index.ts";
 import type { CreateOptions } from "../repositories.ts";
 import { bareConfig } from "../repository-layout.ts";
 import { missingParts } from "./is-repository.ts";
@@ -20,10 +21,7 @@ export interface DraftDirectory extends AsyncDisposable {
   readonly path: string;
 }
 
-interface LifeDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-}
+type LifeDeps = Pick<TaskDeps, "clock" | "random">;
 
 /** Makes an empty directory on the storage's disk. */
 export async function makeDraftDirectory({ tempDir }: StorageDirectory, { clock, random }: LifeDeps): Promise<DraftDirectory> {

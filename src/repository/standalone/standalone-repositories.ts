@@ -13,11 +13,9 @@ import {
   toByteString,
   unknownCaller,
 } from "../../base/index.ts";
-import type { Git } from "../../git/index.ts";
-import type { Hooks, PushHooks } from "../../hooks/index.ts";
-import type { Metrics } from "../../observability/index.ts";
-import { checkRefsDigest, isRefName, type ProtectionChange, type PushRestrictions, type RefUpdate } from "../../refs/index.ts";
-import { PeriodicTask, type TaskDeps, TaskTracker } from "../../tasks/index.ts";
+import type { PushHooks, PushHooksDeps } from "../../hooks/index.ts";
+import { checkRefsDigest, isRefName, type ProtectionChange, type RefUpdate } from "../../refs/index.ts";
+import { PeriodicTask, TaskTracker } from "../../tasks/index.ts";
 import { type CustomHooks, checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import { isObjectPool, type ObjectPools } from "../object-pools.ts";
 import { QuarantineRegistry, withPush } from "../quarantine-registry.ts";
@@ -33,7 +31,7 @@ import type {
 } from "../repositories.ts";
 import type { RepositoryInfo, RepositoryVersion } from "../repository-version.ts";
 import { ConfigReader } from "./config-reader.ts";
-import type { DiskAccess } from "./disk-access.ts";
+import type { DiskAccess, FoundRepository } from "./disk-access.ts";
 import { diskCustomHooks } from "./disk-custom-hooks.ts";
 import { readFailure, writeFailure } from "./disk-error.ts";
 import { DiskHousekeeping } from "./disk-housekeeping.ts";
@@ -49,6 +47,7 @@ import { StandaloneVersion } from "./standalone-version.ts";
 import { type StandaloneStorage, StorageDirectory } from "./storage-directory.ts";
 import { forkStandalone } from "./write/fork.ts";
 import { markHeadChosen, writeHead } from "./write/head-file.ts";
+import type { PushPolicyDeps } from "./write/push-policy.ts";
 import { finishAtomicPush, recoverRefUpdates } from "./write/recover.ts";
 import { moveTarget } from "./write/ref-move.ts";
 import { setSymbolicRef } from "./write/set-symbolic-ref.ts";
@@ -60,13 +59,7 @@ export interface StandaloneRepositoriesOptions {
   readonly storages: readonly StandaloneStorage[];
 }
 
-export interface StandaloneRepositoriesDeps extends TaskDeps {
-  readonly git: Git;
-  readonly hooks: Hooks;
-  readonly metrics?: Metrics | undefined;
-  /** Default: none. */
-  readonly pushRestrictions?: PushRestrictions | undefined;
-}
+export type StandaloneRepositoriesDeps = PushPolicyDeps & Omit<PushHooksDeps, "repositories">;
 
 /** Number of repositories whose parsed refs are cached. Each needs about as much memory as its `packed-refs`. */
 const maxCachedRepositories = 500;
@@ -332,7 +325,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     return storage;
   }
 
-  async #find(name: RepositoryName): Promise<{ readonly storage: StorageDirectory; readonly repository: DiskRepository }> {
+  async #find(name: RepositoryName): Promise<FoundRepository> {
     const storage = this.#storage(name);
     const gitDir = await storage.locate(name.relativePath);
     let repository = this.#repositories.get(gitDir);

@@ -43,7 +43,26 @@ export class StandaloneVersion extends RepositoryVersion {
   }
 
   async info(signal: AbortSignal): Promise<RepositoryInfo> {
-    return await repositoryInfo(this.#name.relativePath, this.#view, signal);
+    const view = this.#view;
+    const { gitDir, objectDir } = await view.snapshot(signal);
+    const [created, packs, files] = await Promise.all([stat(gitDir), namesIn(join(objectDir, "pack")), filesBelow(gitDir, signal)]);
+    let refCount = 0;
+    await forEachInSlices(view.refs.withPrefix(""), () => void refCount++);
+    return {
+      path: this.#name.relativePath,
+      repoId: "",
+      objectFormat: view.objectFormat,
+      head: view.head,
+      generation: 0,
+      sizeBytes: totalBytes(files),
+      refCount,
+      packCount: packs.filter((name) => name.endsWith(".pack")).length,
+      replicas: 0,
+      placement: "",
+      createdAtMs: Math.trunc(created.birthtimeMs),
+      expiresAtMs: 0,
+      updatedAtMs: Math.trunc(created.mtimeMs),
+    };
   }
 
   layout(signal: AbortSignal): Promise<RepositoryLayout> {
@@ -77,29 +96,6 @@ export class StandaloneVersion extends RepositoryVersion {
 function visible(view: DiskView, service: "uploadpack" | "receive"): VersionView {
   const values = hideRefsValues(view.config.entries, service);
   return values.length === 0 ? view : { ...view, refs: visibleRefs(view.refs, values) };
-}
-
-/** What a listing shows of a repository on the disk. */
-async function repositoryInfo(path: string, view: DiskView, signal: AbortSignal): Promise<RepositoryInfo> {
-  const { gitDir, objectDir } = await view.snapshot(signal);
-  const [created, packs, files] = await Promise.all([stat(gitDir), namesIn(join(objectDir, "pack")), filesBelow(gitDir, signal)]);
-  let refCount = 0;
-  await forEachInSlices(view.refs.withPrefix(""), () => void refCount++);
-  return {
-    path,
-    repoId: "",
-    objectFormat: view.objectFormat,
-    head: view.head,
-    generation: 0,
-    sizeBytes: totalBytes(files),
-    refCount,
-    packCount: packs.filter((name) => name.endsWith(".pack")).length,
-    replicas: 0,
-    placement: "",
-    createdAtMs: Math.trunc(created.birthtimeMs),
-    expiresAtMs: 0,
-    updatedAtMs: Math.trunc(created.mtimeMs),
-  };
 }
 
 async function namesIn(dir: string): Promise<readonly string[]> {

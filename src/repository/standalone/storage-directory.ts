@@ -116,10 +116,7 @@ export class StorageDirectory {
     }
     const path = join(this.path, relativePath);
     for (let parent = relativePath; ; parent = parent.slice(0, parent.lastIndexOf("/"))) {
-      const real = await realpath(join(this.path, parent)).catch((error: unknown) => {
-        if (isNotFound(error)) return undefined;
-        throw error;
-      });
+      const real = await realpath(join(this.path, parent)).catch(undefinedIfNotFound);
       if (real !== undefined) {
         if (this.#ignoresCase) await checkSpelling(this.path, parent, relativePath);
         this.#realPath ||= await realpath(this.path);
@@ -141,10 +138,7 @@ const idKey = "gitaly_filesystem_id";
 
 /** Empty if the storage has no id yet. */
 async function readFilesystemId(path: string): Promise<string> {
-  const text = await readFile(join(path, metadataName), "utf8").catch((error: unknown) => {
-    if (isNotFound(error)) return "{}";
-    throw error;
-  });
+  const text = (await readFile(join(path, metadataName), "utf8").catch(undefinedIfNotFound)) ?? "{}";
   const id: unknown = (JSON.parse(text) as Record<string, unknown>)[idKey];
   return typeof id === "string" ? id : "";
 }

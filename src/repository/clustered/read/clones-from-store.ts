@@ -9,21 +9,6 @@ import { contentDigest, type Generation, type PublicObjects } from "../../../sto
 import { canShare, packsOfBranches, packsToShare } from "../packs-to-share.ts";
 import { type ClonePacks, noClonePacks, planClonePacks } from "./clone-packs.ts";
 
-export interface ClonesFromStoreOptions {
-  /** A smaller repository comes faster from the node. Default: 1 MiB. */
-  readonly minBytes: number;
-  /** The node sends small packs inline up to this total size, since each download costs the client a request. Default: 1 MiB. */
-  readonly maxOwnBytes: number;
-  /** The maximum number of packs that a client downloads sequentially. Default: 10. */
-  readonly maxDownloads: number;
-}
-
-const defaultClonesFromStoreOptions: ClonesFromStoreOptions = {
-  minBytes: 1024 * 1024,
-  maxOwnBytes: 1024 * 1024,
-  maxDownloads: 10,
-};
-
 export interface ClonesFromStoreDeps {
   readonly objects: PublicObjects;
   readonly cache: RepositoryCache;
@@ -40,6 +25,12 @@ export interface ServeOptions {
 /** The `fetch` capability that advertises this to clients. */
 export const packsByUriFeature = "packfile-uris";
 
+/** A smaller repository comes faster from the node. */
+const minBytes = 1024 * 1024;
+/** The node sends small packs inline up to this total size, since each download costs the client a request. */
+const maxOwnBytes = 1024 * 1024;
+/** The maximum number of packs that a client downloads sequentially. */
+const maxDownloads = 10;
 const hourMs = 3_600_000;
 /** Temporary credentials are renewed some minutes before they expire. */
 const urlReuseMs = 60_000;
@@ -62,7 +53,6 @@ const maxCachedBytes = 64 * 1024 * 1024;
  * of their bytes.
  */
 export class ClonesFromStore {
-  readonly #options: ClonesFromStoreOptions;
   readonly #deps: ClonesFromStoreDeps;
   readonly #planning = new SingleFlight<ClonePacks>();
   readonly #cache = new LRUCache<string, ClonePacks>({
@@ -72,8 +62,7 @@ export class ClonesFromStore {
   });
   readonly #signed = new WeakMap<ClonePacks, { readonly remote: readonly RemotePack[]; readonly signedMs: number }>();
 
-  constructor(options: Partial<ClonesFromStoreOptions>, deps: ClonesFromStoreDeps) {
-    this.#options = { ...defaultClonesFromStoreOptions, ...options };
+  constructor(deps: ClonesFromStoreDeps) {
     this.#deps = deps;
   }
 
@@ -98,7 +87,7 @@ export class ClonesFromStore {
     if (!protocols.has(objects.protocol)) return undefined;
     try {
       const packs = await this.#clonePacks(generation, wants, signal);
-      if (packs.remote.length === 0 || packs.remote.length > this.#options.maxDownloads) return undefined;
+      if (packs.remote.length === 0 || packs.remote.length > maxDownloads) return undefined;
       return packfileUrisResponse(await this.#sign(generation.poolId, packs, signal), packs.own);
     } catch (error) {
       signal.throwIfAborted();
@@ -127,7 +116,7 @@ export class ClonesFromStore {
 
   async #clonePacks(generation: Generation, wants: ReadonlySet<string>, signal: AbortSignal): Promise<ClonePacks> {
     const shared = packsToShare(generation);
-    if (packBytes(shared) < this.#options.minBytes) return noClonePacks;
+    if (packBytes(shared) < minBytes) return noClonePacks;
     const key = createHash("sha256")
       .update([contentDigest(generation), ...wants].join("\n"))
       .digest("hex");
@@ -147,13 +136,13 @@ export class ClonesFromStore {
     if (wants.size < tips.size) {
       const ofBranches = packsOfBranches(generation);
       if (ofBranches.packs.length < shared.packs.length && (await canShare(ofBranches, pin, wants, this.#deps, signal))) {
-        return await planClonePacks(pin, ofBranches.packs, this.#options.maxOwnBytes, this.#deps, signal);
+        return await planClonePacks(pin, ofBranches.packs, maxOwnBytes, this.#deps, signal);
       }
       const wantedBytes = await this.#deps.git.historyBytes(pin, wants, signal);
       if (wantedBytes < packBytes(shared) * minWantedShare) return noClonePacks;
     }
     if (!(await canShare(shared, pin, tips, this.#deps, signal))) return noClonePacks;
-    return await planClonePacks(pin, shared.packs, this.#options.maxOwnBytes, this.#deps, signal);
+    return await planClonePacks(pin, shared.packs, maxOwnBytes, this.#deps, signal);
   }
 }
 

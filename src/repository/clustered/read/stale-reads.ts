@@ -2,10 +2,8 @@ import { type Clock, CodedError, startDeadline } from "../../../base/index.ts";
 import type { RepositoryCache, VersionPin } from "../../../cache/index.ts";
 import type { RepositoryStorage } from "../../../storage/index.ts";
 
-export interface StaleReadsOptions {
-  /** How long a read waits for the object store before it gets an older version, in milliseconds. Default 3,000. */
-  readonly waitMs?: number;
-}
+/** How long a read waits for the object store before it gets an older version. */
+const waitMs = 3000;
 
 export interface StaleReadsDeps {
   readonly storage: Pick<RepositoryStorage, "newest" | "lastKnown">;
@@ -21,11 +19,9 @@ export interface ReadPin {
 
 /** Lets reads continue while the object store is unavailable: they get the last version that this node knows. */
 export class StaleReads {
-  readonly #waitMs: number;
   readonly #deps: StaleReadsDeps;
 
-  constructor({ waitMs = 3000 }: StaleReadsOptions, deps: StaleReadsDeps) {
-    this.#waitMs = waitMs;
+  constructor(deps: StaleReadsDeps) {
     this.#deps = deps;
   }
 
@@ -37,7 +33,7 @@ export class StaleReads {
     const { storage, cache, clock } = this.#deps;
     const known = storage.lastKnown(path);
     if (!known) return { pin: await cache.acquire(path, signal), staleMs: undefined };
-    using deadline = startDeadline(clock, this.#waitMs, signal);
+    using deadline = startDeadline(clock, waitMs, signal);
     try {
       const newest = await storage.newest(path, deadline.signal);
       if (newest) return { pin: await cache.acquireGeneration(newest, signal), staleMs: undefined };
@@ -55,7 +51,7 @@ export class StaleReads {
     const { storage, cache, clock } = this.#deps;
     // Another call may have learned of a newer generation, or of a removal.
     const known = storage.lastKnown(path);
-    using deadline = startDeadline(clock, this.#waitMs, signal);
+    using deadline = startDeadline(clock, waitMs, signal);
     try {
       if (known && known.ageMs <= maxStaleMs)
         return { pin: await cache.acquireGeneration(known.generation, deadline.signal), staleMs: known.ageMs };

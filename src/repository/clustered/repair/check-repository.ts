@@ -1,5 +1,4 @@
 import { CodedError } from "../../../base/index.ts";
-import type { RepositoryCache } from "../../../cache/index.ts";
 import { artifactsOf, type CheckOptions, type Generation, mergeFindings } from "../../../storage/index.ts";
 import type { CheckResult } from "../../generations.ts";
 import type { Attachments } from "../attachments/attachments.ts";
@@ -10,7 +9,6 @@ import { checkArtifacts, type RepairArtifactsDeps } from "./repair-artifacts.ts"
 
 export interface CheckRepositoryDeps extends ClusteredVersionDeps {
   readonly storage: RepairArtifactsDeps["storage"];
-  readonly cache: RepositoryCache;
   readonly attachments: Pick<Attachments, "problems">;
   /** `self` is the name of this node. */
   readonly cluster: { readonly self: string };

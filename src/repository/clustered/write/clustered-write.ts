@@ -3,33 +3,30 @@ import { type ByteString, type Caller, CodedError } from "../../../base/index.ts
 import type { RepositoryCache, VersionPin } from "../../../cache/index.ts";
 import type { WholePack } from "../../../git/index.ts";
 import type { PushHooks } from "../../../hooks/index.ts";
-import type { LocalPack, PushRestrictions, RefResult } from "../../../refs/index.ts";
-import type { Generation, RepositoryStorage } from "../../../storage/index.ts";
+import type { LocalPack, RefResult } from "../../../refs/index.ts";
+import type { RepositoryStorage } from "../../../storage/index.ts";
 import type { TaskTracker } from "../../../tasks/index.ts";
 import type { RepositoryWrite } from "../../repositories.ts";
 import type { RepositoryVersion } from "../../repository-version.ts";
 import { PipelineWrite } from "../../write/pipeline-write.ts";
 import { type Origin, originRules, type WriteRequest } from "../../write/write-request.ts";
-import type { LinkedPacks } from "../linked-packs.ts";
 import { objectsAsUpdates } from "../objects-as-updates.ts";
 import { CacheRepair } from "../read/cache-repair.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "../read/clustered-version.ts";
 import { ScratchDirs } from "../scratch-dirs.ts";
 import { packsToStore } from "./first-push.ts";
 import { disconnectedRefs, publishRequest } from "./publish-request.ts";
-import type { PushBatcher } from "./push-batcher.ts";
+import type { PushBatcher, PushBatcherDeps } from "./push-batcher.ts";
 
-export interface ClusteredWriteDeps extends ClusteredVersionDeps {
+export interface ClusteredWriteDeps
+  extends ClusteredVersionDeps,
+    Pick<PushBatcherDeps, "linkedPacks" | "pushRestrictions" | "onCommitted"> {
   readonly storage: RepositoryStorage;
   readonly batcher: PushBatcher;
-  readonly linkedPacks: LinkedPacks;
   /** Tracks the cleanup that continues after a write has ended. */
   readonly releasing: TaskTracker;
   readonly pushHooks: PushHooks;
-  readonly pushRestrictions?: PushRestrictions | undefined;
   readonly storageName: string;
-  /** Called after a commit, before the caller gets its result. `cached` resolves when the cache has adopted the write's packs. */
-  readonly onCommitted: (generation: Generation, cached: Promise<unknown>) => void;
 }
 
 interface WriteContext {

@@ -111,7 +111,7 @@ export async function forkClustered(
   sourcePath: string,
   path: string,
   { branch, expiresAtMs = 0 }: ForkOptions,
-  deps: ClusteredVersionDeps & { readonly storage: RepositoryStorage; readonly cache: RepositoryCache },
+  deps: ClusteredVersionDeps & { readonly storage: RepositoryStorage },
   signal: AbortSignal,
 ): Promise<Generation> {
   if (await deps.storage.newest(path, signal))

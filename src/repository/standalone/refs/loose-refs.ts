@@ -1,5 +1,5 @@
 import { readdir, readFile, readlink } from "node:fs/promises";
-import { afterPollPhase, type ByteString, isNotFound, undefinedIfNotFound } from "../../../base/index.ts";
+import { afterPollPhase, type ByteString, undefinedIfNotFound } from "../../../base/index.ts";
 import { isRefName, type ObjectFormat, oidLength } from "../../../refs/index.ts";
 import { type FileScan, type FileStamp, toPath } from "../file-stamp.ts";
 
@@ -128,13 +128,8 @@ function parseRefFile(text: ByteString, format: ObjectFormat): RefContent {
 
 /** Skips locks and hidden files, which are not refs. */
 async function namesIn(path: ByteString): Promise<readonly ByteString[]> {
-  try {
-    const names = (await readdir(toPath(path), { encoding: "latin1" })) as ByteString[];
-    return names.filter((name) => !name.startsWith(".") && !name.endsWith(".lock"));
-  } catch (error) {
-    if (isNotFound(error)) return [];
-    throw error;
-  }
+  const names = (await readdir(toPath(path), { encoding: "latin1" }).catch(undefinedIfNotFound)) ?? [];
+  return names.filter((name) => !name.startsWith(".") && !name.endsWith(".lock"));
 }
 
 function isSame(a: RefContent, b: RefContent): boolean {

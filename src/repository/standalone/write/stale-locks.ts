@@ -1,5 +1,5 @@
 import { lstat, readdir, readFile, rm } from "node:fs/promises";
-import { type ByteString, type Clock, displayText, isNotFound, neverAborted, toByteString } from "../../../base/index.ts";
+import { type ByteString, type Clock, displayText, neverAborted, toByteString, undefinedIfNotFound } from "../../../base/index.ts";
 import type { Logger } from "../../../observability/index.ts";
 import { isZeroOid, type RefUpdate } from "../../../refs/index.ts";
 import type { RepositoryConfig } from "../config-reader.ts";
@@ -104,11 +104,6 @@ async function findMarked(mark: string): Promise<readonly number[]> {
 }
 
 async function statLock(path: ByteString): Promise<{ readonly identity: string; readonly bornNs: bigint } | undefined> {
-  try {
-    const stats = await lstat(toPath(path), { bigint: true });
-    return { identity: identityOf(stats), bornNs: birthOf(stats) };
-  } catch (error) {
-    if (isNotFound(error)) return undefined;
-    throw error;
-  }
+  const stats = await lstat(toPath(path), { bigint: true }).catch(undefinedIfNotFound);
+  return stats && { identity: identityOf(stats), bornNs: birthOf(stats) };
 }

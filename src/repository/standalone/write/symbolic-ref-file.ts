@@ -1,31 +1,15 @@
 import { link, mkdir, open, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import {
-  type ByteString,
-  type Clock,
-  CodedError,
-  displayText,
-  errnoOf,
-  type Random,
-  randomHex,
-  toByteString,
-} from "../../../base/index.ts";
-import type { Git } from "../../../git/index.ts";
+import { type ByteString, CodedError, displayText, errnoOf, randomHex, toByteString } from "../../../base/index.ts";
 import { toPath } from "../file-stamp.ts";
 import { identityOf, RefJournal } from "./ref-journal.ts";
-import type { RefMoveTarget } from "./ref-move.ts";
+import type { RefMoveDeps, RefMoveTarget } from "./ref-move.ts";
 
 /** The longest wait for a ref's lock. */
 const lockTimeoutMs = 2000;
 const pollMs = 20;
 /** Suffix of the drafts in the journal's directory. */
 export const draftSuffix = ".head";
-
-export interface SymbolicRefFileDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly git: Git;
-}
 
 /** A symbolic ref that is to be written. */
 export interface NewSymbolicRef {
@@ -43,7 +27,7 @@ export interface NewSymbolicRef {
 export async function writeSymbolicRef(
   { snapshot, refStorage, relativePath, journalDir }: RefMoveTarget,
   { ref, target, check }: NewSymbolicRef,
-  { clock, random, git }: SymbolicRefFileDeps,
+  { clock, random, git }: RefMoveDeps,
   signal: AbortSignal,
 ): Promise<void> {
   if (refStorage === "reftable") {

@@ -27,7 +27,7 @@ async function setUp() {
     acquireGeneration: lease,
     acquire: async (path: string, signal: AbortSignal) => await lease((await storage.newest(path, signal)) as Generation),
   };
-  const reads = new StaleReads({}, { storage, cache, clock });
+  const reads = new StaleReads({ storage, cache, clock });
   /** Reads a repository: the generation, its age in seconds if it is stale, and how long the read took. */
   const read = async (path = "a") => {
     const startedMs = clock.monotonic();
