@@ -13,6 +13,7 @@ export {
   type ObjectStream,
   type PutBody,
   type SignedRequest,
+  type StoreDeps,
   withoutFanOut,
 } from "./common/object-store.ts";
 export { digestOfObject } from "./digest-of-object.ts";

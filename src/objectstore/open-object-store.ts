@@ -1,22 +1,17 @@
 import { fileURLToPath } from "node:url";
-import { type Clock, CodedError, type Random } from "../base/index.ts";
-import { type Logger, type Metrics, silentLogger, type Tracer } from "../observability/index.ts";
-import type { MonitorDeps } from "../tasks/index.ts";
+import { CodedError } from "../base/index.ts";
+import { type Logger, silentLogger } from "../observability/index.ts";
 import { openAzureStore } from "./azure/azure-store.ts";
 import { parseAzureUrl } from "./azure/url.ts";
 import type { ObjectStore } from "./common/object-store.ts";
 import { openFilesystemStore } from "./filesystem/filesystem-store.ts";
 import { openGcsStore } from "./gcs/gcs-store.ts";
 import { parseGcsUrl } from "./gcs/url.ts";
-import { defaultManagedStoreOptions, ManagedStore, type ManagedStoreOptions } from "./managed/managed-store.ts";
+import { defaultManagedStoreOptions, ManagedStore, type ManagedStoreDeps, type ManagedStoreOptions } from "./managed/managed-store.ts";
 import { openS3Store } from "./s3/s3-store.ts";
 import { parseS3Url } from "./s3/url.ts";
 
-export interface OpenObjectStoreDeps extends MonitorDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly metrics: Metrics;
-  readonly tracer?: Tracer | undefined;
+export interface OpenObjectStoreDeps extends ManagedStoreDeps {
   /** Gets the warnings of the S3 client. Default: they are dropped. */
   readonly logger?: Logger;
 }

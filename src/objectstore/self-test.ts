@@ -1,16 +1,7 @@
-import {
-  type Clock,
-  type Code,
-  CodedError,
-  linkSignals,
-  type Random,
-  randomHex,
-  sharedAbortController,
-  startDeadline,
-} from "../base/index.ts";
+import { type Code, CodedError, linkSignals, randomHex, sharedAbortController, startDeadline } from "../base/index.ts";
 import { describeFailure } from "./common/bucket-failure.ts";
 import { listPages } from "./common/listing.ts";
-import type { CreateResult, ObjectStore } from "./common/object-store.ts";
+import type { CreateResult, StoreDeps } from "./common/object-store.ts";
 
 /** What the self-test of the store found, see `selfTestStore`. */
 export interface StoreHealth {
@@ -33,12 +24,6 @@ export interface SelfTestOptions {
   readonly selfTestTimeoutMs: number;
 }
 
-export interface SelfTestDeps {
-  readonly store: ObjectStore;
-  readonly clock: Clock;
-  readonly random: Random;
-}
-
 /**
  * Checks once what a store guarantees, with its own keys, which it removes afterwards.
  *
@@ -47,7 +32,7 @@ export interface SelfTestDeps {
  * - `broken`: reads or lists do not show what was written, so the store cannot be used.
  * - `unproven`: the store could not be reached; try again.
  */
-export async function selfTestStore(deps: SelfTestDeps, options: SelfTestOptions, signal: AbortSignal): Promise<StoreHealth> {
+export async function selfTestStore(deps: StoreDeps, options: SelfTestOptions, signal: AbortSignal): Promise<StoreHealth> {
   using deadline = startDeadline(deps.clock, options.selfTestTimeoutMs, signal);
   const test = new SelfTest(deps, deadline.signal);
   try {
@@ -69,12 +54,12 @@ export async function selfTestStore(deps: SelfTestDeps, options: SelfTestOptions
 }
 
 class SelfTest {
-  readonly #deps: SelfTestDeps;
+  readonly #deps: StoreDeps;
   readonly #signal: AbortSignal;
   readonly #prefix: string;
   readonly #written: string[] = [];
 
-  constructor(deps: SelfTestDeps, signal: AbortSignal) {
+  constructor(deps: StoreDeps, signal: AbortSignal) {
     this.#deps = deps;
     this.#signal = signal;
     this.#prefix = `probe/${randomHex(deps.random, 16)}/`;

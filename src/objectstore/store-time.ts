@@ -1,6 +1,6 @@
-import { type Clock, CodedError, type Random, randomHex } from "../base/index.ts";
+import { CodedError, randomHex } from "../base/index.ts";
 import { listAll } from "./common/listing.ts";
-import type { ObjectStore } from "./common/object-store.ts";
+import type { StoreDeps } from "./common/object-store.ts";
 
 const prefix = "probe/time/";
 const leftoverMs = 60 * 60_000;
@@ -9,10 +9,7 @@ const leftoverMs = 60 * 60_000;
  * The time on the store's own clock, which timestamps its objects. Reads it once, by writing an object, and extrapolates from there. It is
  * never ahead of the store.
  */
-export async function readStoreTime(
-  { store, clock, random }: { readonly store: ObjectStore; readonly clock: Clock; readonly random: Random },
-  signal: AbortSignal,
-): Promise<() => number> {
+export async function readStoreTime({ store, clock, random }: StoreDeps, signal: AbortSignal): Promise<() => number> {
   const key = prefix + randomHex(random, 16);
   await store.put(key, new Uint8Array(), signal);
   const writtenAtMs = clock.monotonic();

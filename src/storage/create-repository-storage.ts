@@ -141,7 +141,7 @@ class StoreRepositoryStorage implements AsyncDisposable {
   readonly repair: StoreRepair;
   readonly purge: StorePurge;
   readonly #options: RepositoryStorageOptions;
-  readonly #deps: RepositoryStorageDeps & ChangeDeps & { readonly refTables: RefTables };
+  readonly #deps: RepositoryStorageDeps & ChangeDeps;
   readonly #reader: GenerationReader;
   readonly #refTables: RefTables;
   readonly #publisher: Publisher;

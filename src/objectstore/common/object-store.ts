@@ -1,4 +1,4 @@
-import { CodedError } from "../../base/index.ts";
+import { type Clock, CodedError, type Random } from "../../base/index.ts";
 
 /** Bytes in memory, or a local file whose size the caller knows. The file must not change until the call ends. */
 export type PutBody = Uint8Array | { readonly file: string; readonly sizeBytes: number };
@@ -171,6 +171,13 @@ export interface ObjectStore extends AsyncDisposable {
 
   /** Removes the leftovers of uploads that were interrupted long ago, for example because their node was killed. Returns their number. */
   removeStaleUploads?(signal: AbortSignal): Promise<number>;
+}
+
+/** A store, with the time and randomness that retries and unique keys need. */
+export interface StoreDeps {
+  readonly store: ObjectStore;
+  readonly clock: Clock;
+  readonly random: Random;
 }
 
 const keyPattern = /^[A-Za-z0-9_%-][A-Za-z0-9._%-]{0,254}(?:\/[A-Za-z0-9_%-][A-Za-z0-9._%-]{0,254})*$/;

@@ -1,6 +1,4 @@
-import { abortable, type Clock, CodedError, linkSignals, type Random, sharedAbortController, startDeadline } from "../../base/index.ts";
-import type { Metrics, Tracer } from "../../observability/index.ts";
-import type { MonitorDeps } from "../../tasks/index.ts";
+import { abortable, type Clock, CodedError, linkSignals, sharedAbortController, startDeadline } from "../../base/index.ts";
 import {
   type ByteRange,
   type CreateResult,
@@ -15,7 +13,7 @@ import {
 } from "../common/object-store.ts";
 import type { MultipartUpload, MultipartUploads, StoreDriver } from "../common/store-driver.ts";
 import { putMultipart, singlePutBytes } from "./put-multipart.ts";
-import { type RequestKind, type RequestOptions, Requests } from "./requests.ts";
+import { type RequestDeps, type RequestKind, type RequestOptions, Requests } from "./requests.ts";
 
 /** Bounds a store that returns tokens without end. A versioned bucket needs one empty page per 1,000 delete markers or more. */
 const maxRequests = 10_000;
@@ -42,12 +40,7 @@ export const defaultManagedStoreOptions: ManagedStoreOptions = {
   outageAfterMs: 10_000,
 };
 
-export interface ManagedStoreDeps extends MonitorDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly metrics: Metrics;
-  readonly tracer?: Tracer | undefined;
-}
+export type ManagedStoreDeps = Omit<RequestDeps, "ping">;
 
 /** A store may take minutes to assemble the parts of a large object. */
 const completeTimeoutMs = 300_000;

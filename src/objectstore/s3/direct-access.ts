@@ -18,18 +18,14 @@ const digestHeader = "x-amz-checksum-sha256";
 const renewBelowMs = 30 * 60_000;
 const renewIntervalMs = 60_000;
 
-interface S3DirectAccessDeps {
-  readonly sdk: typeof import("@aws-sdk/client-s3");
+interface S3DirectAccessDeps extends ContentCheckDeps {
   readonly presigner: typeof import("@aws-sdk/s3-request-presigner");
-  readonly client: S3Client;
   /** Signs for the endpoint that clients reach. */
   readonly signer: S3Client;
   readonly clock: Clock;
   readonly storeClock: S3Clock;
   readonly random: Random;
-  readonly encryption: S3Encryption;
   readonly exists: (key: string, signal: AbortSignal) => Promise<boolean>;
-  readonly at: (key: string) => { readonly Bucket: string; readonly Key: string };
 }
 
 /** Presigned URLs of a bucket, and server-side copies. */

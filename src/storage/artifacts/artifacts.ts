@@ -2,19 +2,17 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { allOrAbort, CodedError, nextSlice } from "../../base/index.ts";
-import type { ObjectStore } from "../../objectstore/index.ts";
+import type { ObjectStore, StoreDeps } from "../../objectstore/index.ts";
 import { type LocalPack, maxRefTableBytes } from "../../refs/index.ts";
 import { type Artifact, digestOfBytes, type Pack } from "../records/generation.ts";
 import { type ArtifactExt, artifactKey, artifactName } from "../records/keys.ts";
 import { objectsFromBase, withLabel } from "../records/labels.ts";
-import { Download, type DownloadDeps, type DownloadSink } from "./download.ts";
+import { Download, type DownloadSink } from "./download.ts";
 
 /** The reverse index of a pack with fewer objects is not stored. */
 const minObjectsToReverse = 10_000;
 /** A file up to this size is buffered for the upload. A larger one is read twice: for its digest, then for the upload. */
 const maxBytesInMemory = 64 * 1024;
-
-export type ArtifactDeps = DownloadDeps;
 
 /** The name prefix of a transaction's uploads. It is fixed when the transaction starts. */
 export interface UploadScope {
@@ -90,7 +88,7 @@ export async function uploadBytes(
 }
 
 /** Reads an artifact and checks its length and digest. Errors: `artifact_missing`, `corrupt`, `store_unavailable`. */
-export async function readArtifact(deps: ArtifactDeps, poolId: string, artifact: Artifact, signal: AbortSignal): Promise<Uint8Array> {
+export async function readArtifact(deps: StoreDeps, poolId: string, artifact: Artifact, signal: AbortSignal): Promise<Uint8Array> {
   if (artifact.sizeBytes > maxRefTableBytes) throw new CodedError("corrupt", "a ref table is damaged", { artifact: artifact.name });
   const bytes = Buffer.allocUnsafe(artifact.sizeBytes);
   const sink: DownloadSink = {

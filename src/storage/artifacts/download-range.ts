@@ -1,5 +1,5 @@
-import { Backoff, type Clock, CodedError, linkSignals, type Random, sharedAbortController } from "../../base/index.ts";
-import type { ObjectStore, ObjectStream } from "../../objectstore/index.ts";
+import { Backoff, CodedError, linkSignals, sharedAbortController } from "../../base/index.ts";
+import type { ObjectStream, StoreDeps } from "../../objectstore/index.ts";
 import { damageError } from "../records/damage-error.ts";
 import type { Artifact } from "../records/generation.ts";
 import { artifactKey } from "../records/keys.ts";
@@ -11,12 +11,6 @@ export const retries = { maxAttempts: 4, firstMs: 100, maxMs: 1000, jitter: "cen
 const batchBytes = 1024 ** 2;
 /** A connection that needs longer for one batch is replaced. The store's idle timeout does not notice one that trickles. */
 const stallTimeoutMs = 60_000;
-
-export interface RangeDeps {
-  readonly store: ObjectStore;
-  readonly clock: Clock;
-  readonly random: Random;
-}
 
 export interface DownloadSource {
   readonly poolId: string;
@@ -45,7 +39,7 @@ export async function downloadRange(
   source: DownloadSource,
   range: Range,
   write: WriteChunks,
-  deps: RangeDeps,
+  deps: StoreDeps,
   signal: AbortSignal,
 ): Promise<void> {
   const backoff = new Backoff(retries, deps);
@@ -67,7 +61,7 @@ async function attemptRange(
   { poolId, artifact }: DownloadSource,
   range: Range,
   write: WriteChunks,
-  { store, clock }: RangeDeps,
+  { store, clock }: StoreDeps,
   signal: AbortSignal,
 ): Promise<CodedError | undefined> {
   const stalled = sharedAbortController();

@@ -1,12 +1,12 @@
 import { createHash } from "node:crypto";
 import { allOrAbort, Backoff, CodedError, linkSignals, type Semaphore, sharedAbortController } from "../../base/index.ts";
+import type { StoreDeps } from "../../objectstore/index.ts";
 import { parseArtifactName } from "../records/keys.ts";
 import {
   type DownloadSource,
   downloadRange,
   mismatchError,
   type Range,
-  type RangeDeps,
   RangeIgnoredError,
   retries,
   type WriteChunks,
@@ -18,7 +18,7 @@ const maxConnectionsPerFile = 8;
 /** Hashing this much takes a few milliseconds at most. */
 const hashSliceBytes = 1024 ** 2;
 
-export interface DownloadDeps extends RangeDeps {
+export interface DownloadDeps extends StoreDeps {
   /** Permits for connections beyond a download's first, shared by all downloads of a node. Without them, ranges are read in sequence. */
   readonly extraConnections?: Semaphore;
 }

@@ -1,14 +1,15 @@
 import { allOrAbort, CodedError, SingleFlight } from "../../base/index.ts";
+import type { StoreDeps } from "../../objectstore/index.ts";
 import { BlockRefTable, type ObjectFormat, parseRefTable, type SortedRefs } from "../../refs/index.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
 import { parseArtifactName } from "../records/keys.ts";
-import { type ArtifactDeps, readArtifact } from "./artifacts.ts";
+import { readArtifact } from "./artifacts.ts";
 import type { RefTableFile, RefTableFiles } from "./ref-table-files.ts";
 
 /** A table up to this size is parsed whole and kept in memory. A larger one is searched in place. */
 export const maxWholeTableBytes: number = 256 * 1024;
 
-export interface OpenRefTablesDeps extends ArtifactDeps {
+export interface OpenRefTablesDeps extends StoreDeps {
   /** Undefined without a disk cache. */
   readonly files: () => RefTableFiles | undefined;
 }

@@ -1,6 +1,6 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
-import { type Clock, CodedError, type Random } from "../../base/index.ts";
-import type { ByteRange, ObjectStore, ObjectStream } from "../../objectstore/index.ts";
+import { CodedError } from "../../base/index.ts";
+import type { ByteRange, ObjectStream, StoreDeps } from "../../objectstore/index.ts";
 import type { Artifact } from "../records/generation.ts";
 import { artifactKey } from "../records/keys.ts";
 import { readOrCreateUrlSecret } from "../records/recorded-id.ts";
@@ -27,17 +27,11 @@ export interface PublicObjects {
   open(path: string, query: URLSearchParams, signal: AbortSignal): Promise<PublicObject>;
 }
 
-export interface PublicObjectsDeps {
-  readonly store: ObjectStore;
-  readonly clock: Clock;
-  readonly random: Random;
-}
-
 /** The path prefix of an object that a node serves. The object's key follows it. */
 const publicObjectRoot = "/-/objects/";
 
 /** `publicUrl` is where clients reach the store, or any node of the cluster if the store is a directory. */
-export function openPublicObjects(publicUrl: string, deps: PublicObjectsDeps): PublicObjects {
+export function openPublicObjects(publicUrl: string, deps: StoreDeps): PublicObjects {
   const { direct } = deps.store;
   const protocol = new URL(publicUrl).protocol.replace(":", "");
   if (!direct) return new ServedObjects(publicUrl, protocol, deps);
@@ -58,10 +52,10 @@ export function openPublicObjects(publicUrl: string, deps: PublicObjectsDeps): P
 class ServedObjects implements PublicObjects {
   readonly protocol: string;
   readonly #publicUrl: string;
-  readonly #deps: PublicObjectsDeps;
+  readonly #deps: StoreDeps;
   #secret: string | undefined;
 
-  constructor(publicUrl: string, protocol: string, deps: PublicObjectsDeps) {
+  constructor(publicUrl: string, protocol: string, deps: StoreDeps) {
     this.protocol = protocol;
     this.#publicUrl = publicUrl;
     this.#deps = deps;

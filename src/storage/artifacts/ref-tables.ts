@@ -1,9 +1,10 @@
 import { writeFile } from "node:fs/promises";
 import { LRUCache } from "lru-cache";
 import { onePerTurn } from "../../base/index.ts";
+import type { StoreDeps } from "../../objectstore/index.ts";
 import { checkTableSize, packedRefsHeader, parseRefTable, RefStack, resolveSymbolicRefs, type SortedRefs } from "../../refs/index.ts";
 import { type Artifact, contentDigest, type Generation } from "../records/generation.ts";
-import { type ArtifactDeps, type UploadScope, uploadBytes, uploadFile } from "./artifacts.ts";
+import { type UploadScope, uploadBytes, uploadFile } from "./artifacts.ts";
 import { ifDiskFailed, maxWholeTableBytes, OpenRefTables } from "./open-ref-tables.ts";
 import type { RefTableFiles } from "./ref-table-files.ts";
 import { joinText, type TableMerge } from "./table-merge.ts";
@@ -27,14 +28,14 @@ interface CachedRefs extends GenerationRefs {
 
 /** Reads and writes the ref tables of generations. Tables are kept in the disk cache, if there is one, and the small ones in memory too. */
 export class RefTables implements Disposable {
-  readonly #deps: ArtifactDeps;
+  readonly #deps: StoreDeps;
   readonly #tables: OpenRefTables;
   /** The newest generation of each repository, by the repository's id. */
   readonly #cache: LRUCache<string, CachedRefs>;
   readonly #counts = new WeakMap<Generation, number>();
   #files: RefTableFiles | undefined;
 
-  constructor(options: { refTableCacheBytes: number }, deps: ArtifactDeps) {
+  constructor(options: { refTableCacheBytes: number }, deps: StoreDeps) {
     // Both caches reference tables, usually the same ones.
     const half = Math.ceil(options.refTableCacheBytes / 2);
     this.#deps = deps;

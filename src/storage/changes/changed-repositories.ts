@@ -1,5 +1,4 @@
-import { readStoreTime } from "../../objectstore/index.ts";
-import type { ArtifactDeps } from "../artifacts/artifacts.ts";
+import { readStoreTime, type StoreDeps } from "../../objectstore/index.ts";
 import { decodeRepositoryPath } from "../records/keys.ts";
 import type { ScannedRepository } from "../scan/repository-scan.ts";
 import { listChangeMarks, markCoversMs, markLifeMs } from "./change-marks.ts";
@@ -13,7 +12,7 @@ const slackMs = 15 * 60_000;
  */
 export async function changedRepositories(
   ageMs: number,
-  deps: ArtifactDeps,
+  deps: StoreDeps,
   signal: AbortSignal,
 ): Promise<readonly ScannedRepository[] | undefined> {
   const { store, clock } = deps;

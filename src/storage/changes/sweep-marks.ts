@@ -1,5 +1,4 @@
-import { inBatches, listAll, readStoreTime } from "../../objectstore/index.ts";
-import type { ArtifactDeps } from "../artifacts/artifacts.ts";
+import { inBatches, listAll, readStoreTime, type StoreDeps } from "../../objectstore/index.ts";
 import { checkpointsPrefix } from "../records/keys.ts";
 import { type ChangeMark, listChangeMarks, markLifeMs, writeChangeMark } from "./change-marks.ts";
 
@@ -18,10 +17,10 @@ const maxCheckpointDelayMs = 10 * 60_000;
 
 /** The marks that tell a garbage sweep which pools are due. Errors: `store_unavailable`. */
 export class SweepMarks {
-  readonly #deps: ArtifactDeps;
+  readonly #deps: StoreDeps;
   #reading: { readonly atMs: number; readonly storeTime: () => number } | undefined;
 
-  constructor(deps: ArtifactDeps) {
+  constructor(deps: StoreDeps) {
     this.#deps = deps;
   }
 

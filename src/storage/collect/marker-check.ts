@@ -1,10 +1,9 @@
 import { Coalescer } from "../../base/index.ts";
-import { inBatches } from "../../objectstore/index.ts";
-import type { ArtifactDeps } from "../artifacts/artifacts.ts";
+import { inBatches, type StoreDeps } from "../../objectstore/index.ts";
 import { isUnreadable } from "../records/damage-error.ts";
 import { markersCheckedKey, poolsPrefix } from "../records/keys.ts";
 import { missingMarkers, writeMarkers } from "../records/markers.ts";
-import type { RetainedDeps } from "../records/retained-names.ts";
+import type { SlotReadDeps } from "../records/stored-slot.ts";
 import { RepositoryScan, type ScannedRepository } from "../scan/repository-scan.ts";
 
 /**
@@ -12,13 +11,13 @@ import { RepositoryScan, type ScannedRepository } from "../scan/repository-scan.
  * tombstones. So no collector may start before this has finished.
  */
 export class MarkerCheck {
-  readonly #deps: ArtifactDeps & RetainedDeps;
+  readonly #deps: StoreDeps & SlotReadDeps;
   readonly #scans = new Coalescer<void>();
   /** Where an interrupted scan resumes. */
   #continuation: string | undefined;
   #isDone = false;
 
-  constructor(deps: ArtifactDeps & RetainedDeps) {
+  constructor(deps: StoreDeps & SlotReadDeps) {
     this.#deps = deps;
   }
 

@@ -1,5 +1,4 @@
-import { findObject, inBatches, readStoreTime } from "../../objectstore/index.ts";
-import type { ArtifactDeps } from "../artifacts/artifacts.ts";
+import { findObject, inBatches, readStoreTime, type StoreDeps } from "../../objectstore/index.ts";
 import type { Artifact } from "../records/generation.ts";
 import { artifactKey } from "../records/keys.ts";
 import { type CollectOptions, type CollectResult, PoolCollector, type SweepResult } from "./collect-pool.ts";
@@ -44,7 +43,7 @@ export async function recentArtifacts(
   poolId: string,
   artifacts: readonly Artifact[],
   ageMs: number,
-  deps: ArtifactDeps,
+  deps: StoreDeps,
   signal: AbortSignal,
 ): Promise<readonly Artifact[]> {
   const storeTime = await readStoreTime(deps, signal);

@@ -1,10 +1,9 @@
-import { type Clock, CodedError, type Random, randomHex } from "../../base/index.ts";
-import type { ObjectStore } from "../../objectstore/index.ts";
+import { CodedError, randomHex } from "../../base/index.ts";
+import type { RefTables } from "../artifacts/ref-tables.ts";
 import type { ReadLeases } from "../leases/read-leases.ts";
 import type { Generation } from "../records/generation.ts";
-import type { GenerationReader } from "../records/generation-reader.ts";
 import { idByteCount } from "../records/keys.ts";
-import { fillSlot, type RecordEncoder, type SlotOutcome } from "../records/slot.ts";
+import { fillSlot, type RecordEncoder, type SlotDeps, type SlotOutcome } from "../records/slot.ts";
 import { type Content, successor, type Transaction } from "../records/successor.ts";
 import { commitBlocker, type Incarnation } from "./commit-blocker.ts";
 import { withCommitTimeout } from "./commit-timeout.ts";
@@ -13,17 +12,14 @@ import { basePastDamage } from "./past-damage.ts";
 export interface ChangeOptions {
   /** The name of this node, which its records contain. */
   readonly writer: string;
-  /** Timeout for one change, in milliseconds. */
+  /** Timeout of a commit, in milliseconds. Default 60,000. */
   readonly commitTimeoutMs: number;
 }
 
-export interface ChangeDeps {
-  readonly store: ObjectStore;
-  readonly reader: GenerationReader;
+export interface ChangeDeps extends SlotDeps {
   readonly leases: ReadLeases;
+  readonly refTables: RefTables;
   readonly encode: RecordEncoder;
-  readonly clock: Clock;
-  readonly random: Random;
 }
 
 /** A change to a repository other than a push. */

@@ -1,5 +1,4 @@
-import { type Clock, CodedError, type Random, randomHex, runInSlices, type Steps, startDeadline } from "../../base/index.ts";
-import type { ObjectStore } from "../../objectstore/index.ts";
+import { CodedError, randomHex, runInSlices, type Steps, startDeadline } from "../../base/index.ts";
 import type { Counter, Histogram, Logger, Metrics } from "../../observability/index.ts";
 import {
   type CommittedEntry,
@@ -20,10 +19,10 @@ import { storeRefs } from "../artifacts/store-refs.ts";
 import type { TableMerge } from "../artifacts/table-merge.ts";
 import { damageError } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
-import type { GenerationReader } from "../records/generation-reader.ts";
 import { idByteCount } from "../records/keys.ts";
-import { fillSlot, type RecordEncoder, type SlotLeases, type SlotOutcome, type SlotRecord } from "../records/slot.ts";
+import { fillSlot, type RecordEncoder, type SlotDeps, type SlotOutcome, type SlotRecord } from "../records/slot.ts";
 import { successor, type Transaction } from "../records/successor.ts";
+import type { ChangeOptions } from "./change-repository.ts";
 import { commitTimeoutError, withCommitTimeout } from "./commit-timeout.ts";
 import type { PushMember } from "./push-member.ts";
 
@@ -45,25 +44,16 @@ interface StorageMetrics {
 }
 
 /** Limits of one commit. */
-export interface GroupCommitOptions {
-  /** The name of this node, which its records contain. */
-  readonly writer: string;
-  /** Timeout of a commit, in milliseconds. Default 60,000. */
-  readonly commitTimeoutMs: number;
+export interface GroupCommitOptions extends ChangeOptions {
   /** Additional time to resolve an unknown outcome, in milliseconds. Default 10,000. */
   readonly poisonTimeoutMs: number;
   /** Largest ref table that is stored inside the record, in bytes. Default 16,384. */
   readonly inlineRefTableBytes: number;
 }
 
-export interface GroupCommitDeps {
-  readonly store: ObjectStore;
-  readonly reader: GenerationReader;
-  readonly leases: SlotLeases;
+export interface GroupCommitDeps extends SlotDeps {
   readonly refTables: RefTables;
   readonly encode: RecordEncoder;
-  readonly clock: Clock;
-  readonly random: Random;
   readonly logger: Logger;
   readonly metrics: StorageMetrics;
 }

@@ -1,5 +1,4 @@
 import { randomHex } from "../../base/index.ts";
-import type { RefTables } from "../artifacts/ref-tables.ts";
 import { newestToMerge } from "../artifacts/store-refs.ts";
 import { mergeAbove } from "../artifacts/table-merge.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
@@ -17,12 +16,7 @@ interface Merge {
 }
 
 /** Merges stored ref tables if a repository has too many. Returns whether it did. */
-export async function mergeStoredRefTables(
-  path: string,
-  options: ChangeOptions,
-  deps: ChangeDeps & { readonly refTables: RefTables },
-  signal: AbortSignal,
-): Promise<boolean> {
+export async function mergeStoredRefTables(path: string, options: ChangeOptions, deps: ChangeDeps, signal: AbortSignal): Promise<boolean> {
   let merge: Merge | undefined;
   const change = async (base: Generation, limited: AbortSignal) => {
     merge ??= await mergeNewest(base, deps, limited);
@@ -31,11 +25,7 @@ export async function mergeStoredRefTables(
   return (await changeRepository({ path, kind: "compact refs", change }, options, deps, signal)).written;
 }
 
-async function mergeNewest(
-  base: Generation,
-  { random, refTables }: ChangeDeps & { readonly refTables: RefTables },
-  signal: AbortSignal,
-): Promise<Merge | undefined> {
+async function mergeNewest(base: Generation, { random, refTables }: ChangeDeps, signal: AbortSignal): Promise<Merge | undefined> {
   const count = newestToMerge(base.refTables.map(({ sizeBytes }) => sizeBytes));
   if (count < 2) return undefined;
   using refs = await refTables.hold(base, signal);

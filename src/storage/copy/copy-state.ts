@@ -1,6 +1,7 @@
 import { CodedError, parseJson } from "../../base/index.ts";
+import type { StoreDeps } from "../../objectstore/index.ts";
 import { copyStatePrefix, isId } from "../records/keys.ts";
-import { type ChainRecord, RecordChain, type RecordChainDeps } from "../records/record-chain.ts";
+import { type ChainRecord, RecordChain } from "../records/record-chain.ts";
 
 const phases = ["copying", "finished", "served"] as const;
 
@@ -28,7 +29,7 @@ export interface RecordedCopyState extends CopyState {
 }
 
 /** The store's current state as a copy; undefined if it has none. Errors: `store_unavailable`, `corrupt`. */
-export async function readCopyState(deps: RecordChainDeps, signal: AbortSignal): Promise<RecordedCopyState | undefined> {
+export async function readCopyState(deps: StoreDeps, signal: AbortSignal): Promise<RecordedCopyState | undefined> {
   const damaged = () =>
     new CodedError(
       "corrupt",
@@ -48,7 +49,7 @@ export async function readCopyState(deps: RecordChainDeps, signal: AbortSignal):
 export async function writeCopyState(
   before: RecordedCopyState | undefined,
   state: CopyState,
-  deps: RecordChainDeps,
+  deps: StoreDeps,
   signal: AbortSignal,
 ): Promise<RecordedCopyState | undefined> {
   const body = JSON.stringify({ ...state, record: undefined });
@@ -57,7 +58,7 @@ export async function writeCopyState(
 }
 
 /** Whether no other process has replaced this state. */
-export async function isCurrentState({ record }: RecordedCopyState, deps: RecordChainDeps, signal: AbortSignal): Promise<boolean> {
+export async function isCurrentState({ record }: RecordedCopyState, deps: StoreDeps, signal: AbortSignal): Promise<boolean> {
   return (await new RecordChain(copyStatePrefix, deps).read(record.n + 1, signal)) === undefined;
 }
 

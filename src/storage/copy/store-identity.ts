@@ -1,6 +1,6 @@
 import { CodedError } from "../../base/index.ts";
+import type { StoreDeps } from "../../objectstore/index.ts";
 import { ifDamaged } from "../records/damage-error.ts";
-import type { RecordChainDeps } from "../records/record-chain.ts";
 import { readClusterId, readOrCreateClusterId, unopenedCopy, writeClusterId } from "../records/recorded-id.ts";
 import { type CopyState, type RecordedCopyState, readCopyState, writeCopyState } from "./copy-state.ts";
 import { checkLayout } from "./other-layout.ts";
@@ -19,7 +19,7 @@ export interface StoreIdentity {
  * The cluster in a store that nodes can serve; undefined if it holds none yet. Writes nothing. Errors: `failed_precondition` for an
  * unfinished copy or the wrong key layout; `store_unavailable`, `corrupt`.
  */
-export async function readStoreIdentity(deps: RecordChainDeps, signal: AbortSignal): Promise<StoreIdentity | undefined> {
+export async function readStoreIdentity(deps: StoreDeps, signal: AbortSignal): Promise<StoreIdentity | undefined> {
   await checkLayout(deps.store, signal);
   const id = await readClusterId(deps.store, signal);
   if (id === unopenedCopy) return identityOf(await readFinishedCopy(deps, signal));
@@ -31,7 +31,7 @@ export async function readStoreIdentity(deps: RecordChainDeps, signal: AbortSign
  * `checkCopy` may refuse that first. Errors: as `readStoreIdentity`; `outcome_unknown`; those of `checkCopy`.
  */
 export async function claimStore(
-  deps: RecordChainDeps & { readonly checkCopy?: (identity: StoreIdentity, signal: AbortSignal) => Promise<void> },
+  deps: StoreDeps & { readonly checkCopy?: (identity: StoreIdentity, signal: AbortSignal) => Promise<void> },
   signal: AbortSignal,
 ): Promise<StoreIdentity> {
   const { store, random } = deps;
@@ -48,12 +48,12 @@ export async function claimStore(
 }
 
 /** The identity of a store whose `cluster-id` is an id. A damaged copy state must not keep nodes from serving it. */
-export async function identityOfServed(clusterId: string, deps: RecordChainDeps, signal: AbortSignal): Promise<StoreIdentity> {
+export async function identityOfServed(clusterId: string, deps: StoreDeps, signal: AbortSignal): Promise<StoreIdentity> {
   const state = await readCopyState(deps, signal).catch(ifDamaged(undefined));
   return state?.clusterId === clusterId ? identityOf(state) : { clusterId, originId: clusterId, sourceId: undefined };
 }
 
-async function readFinishedCopy(deps: RecordChainDeps, signal: AbortSignal): Promise<RecordedCopyState> {
+async function readFinishedCopy(deps: StoreDeps, signal: AbortSignal): Promise<RecordedCopyState> {
   const state = await readCopyState(deps, signal);
   if (state && state.phase !== "copying") return state;
   const ifLost = state?.hasFinished ? ". If its source is lost, copy this store to an empty one and start on that" : "";

@@ -1,6 +1,6 @@
 import { LRUCache } from "lru-cache";
-import { listAll } from "../../objectstore/index.ts";
-import { RecordChain, type RecordChainDeps } from "../records/record-chain.ts";
+import { listAll, type StoreDeps } from "../../objectstore/index.ts";
+import { RecordChain } from "../records/record-chain.ts";
 import { type Ancestor, readInheritance, writeInheritance } from "./inheritance.ts";
 import {
   acceptedKey,
@@ -32,10 +32,10 @@ type Incarnation = PoolIncarnation & { readonly ancestors?: readonly string[] };
  * survives a copy of the whole store.
  */
 export class LfsObjects {
-  readonly #deps: RecordChainDeps;
+  readonly #deps: StoreDeps;
   readonly #ancestors = new LRUCache<string, readonly Ancestor[]>({ max: 10_000 });
 
-  constructor(deps: RecordChainDeps) {
+  constructor(deps: StoreDeps) {
     this.#deps = deps;
   }
 

@@ -1,6 +1,5 @@
 import { type ByteString, randomHex } from "../../base/index.ts";
 import { planSymbolicRef, type RefEntry, type RefStack, zeroOid } from "../../refs/index.ts";
-import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
 import { type ChangeDeps, changeRepository } from "../commit/change-repository.ts";
 import type { Generation } from "../records/generation.ts";
@@ -13,7 +12,7 @@ export async function changeSymbolicRef(
   path: string,
   { ref, target }: { readonly ref: ByteString; readonly target: ByteString | undefined },
   options: ForkOptions,
-  deps: ChangeDeps & { readonly refTables: RefTables },
+  deps: ChangeDeps,
   signal: AbortSignal,
 ): Promise<Generation> {
   const change = async (base: Generation, limited: AbortSignal): Promise<Partial<Content> | undefined> => {
@@ -32,7 +31,7 @@ async function storeRefsWithout(
   base: Generation,
   refs: RefStack,
   { inlineRefTableBytes }: ForkOptions,
-  { refTables, random }: ChangeDeps & { readonly refTables: RefTables },
+  { refTables, random }: ChangeDeps,
   signal: AbortSignal,
 ): Promise<Pick<Content, "refTables" | "inlineRefTable">> {
   const scope = { ...base, txid: randomHex(random, idByteCount) };

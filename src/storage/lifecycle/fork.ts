@@ -2,7 +2,6 @@ import { allOrAbort, type ByteString, CodedError } from "../../base/index.ts";
 import { type LocalPack, type PackedRefTable, RefStack, type SymbolicRefs } from "../../refs/index.ts";
 import { type UploadScope, uploadCommitGraph, uploadPack } from "../artifacts/artifacts.ts";
 import { firstMissingArtifact } from "../artifacts/check-artifact.ts";
-import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
 import type { TableMerge } from "../artifacts/table-merge.ts";
 import type { ChangeDeps, ChangeOptions } from "../commit/change-repository.ts";
@@ -44,7 +43,7 @@ export interface ForkOptions extends ChangeOptions {
 export async function forkRepository(
   request: ForkRequest,
   options: ForkOptions,
-  deps: ChangeDeps & { readonly refTables: RefTables },
+  deps: ChangeDeps,
   signal: AbortSignal,
 ): Promise<Generation> {
   const { path, source, actor = "", expiresAtMs = 0 } = request;
@@ -105,7 +104,7 @@ async function ownContent(
   { source, refs, packs: own = [], commitGraphFile: file }: ForkRequest,
   scope: UploadScope,
   options: ForkOptions,
-  { store, refTables: tables }: ChangeDeps & { readonly refTables: RefTables },
+  { store, refTables: tables }: ChangeDeps,
   signal: AbortSignal,
 ): Promise<Partial<Content>> {
   const upload = (merge: TableMerge) => tables.upload(scope, merge, signal);

@@ -11,7 +11,6 @@ import {
   RefStack,
 } from "../../refs/index.ts";
 import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
-import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
 import type { TableMerge } from "../artifacts/table-merge.ts";
 import { type ChangeDeps, type ChangeOptions, type ChangeRequest, changeRepository, newTransaction } from "../commit/change-repository.ts";
@@ -55,7 +54,7 @@ export async function createRepository(
   path: string,
   { objectFormat, head, headChosen = false, expiresAtMs = 0, actor = "", content: initial }: CreateOptions,
   options: ChangeOptions & { readonly inlineRefTableBytes: number },
-  deps: ChangeDeps & { readonly refTables: RefTables },
+  deps: ChangeDeps,
   signal: AbortSignal,
 ): Promise<Generation> {
   checkHead(path, head);

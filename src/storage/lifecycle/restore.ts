@@ -3,7 +3,6 @@ import { readStoreTime } from "../../objectstore/index.ts";
 import type { LocalPack, RefStack } from "../../refs/index.ts";
 import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
 import { firstMissingArtifact, hasDamageSince } from "../artifacts/check-artifact.ts";
-import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
 import type { ChangeDeps } from "../commit/change-repository.ts";
 import { changeRepository } from "../commit/change-repository.ts";
@@ -45,7 +44,7 @@ export interface RestoreRequest {
 export async function restoreRepository(
   request: RestoreRequest,
   options: RestoreOptions,
-  deps: ChangeDeps & { readonly refTables: RefTables },
+  deps: ChangeDeps,
   signal: AbortSignal,
 ): Promise<Generation> {
   const { path, earlier, actor = "" } = request;
@@ -155,7 +154,7 @@ async function upload(
   scope: UploadScope,
   { copies }: RestoreRequest,
   { inlineRefTableBytes }: ForkOptions,
-  { store, refTables }: ChangeDeps & { readonly refTables: RefTables },
+  { store, refTables }: ChangeDeps,
   signal: AbortSignal,
 ): Promise<Pick<Generation, "packs" | "refTables" | "inlineRefTable">> {
   const stored = await storeRefs({ refTables: [] }, refs, inlineRefTableBytes, (merge) => refTables.upload(scope, merge, signal), signal);

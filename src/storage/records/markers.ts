@@ -1,7 +1,6 @@
 import { allOrAbort } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Generation } from "./generation.ts";
-import type { GenerationReader } from "./generation-reader.ts";
 import { firstOfIncarnation } from "./incarnation-span.ts";
 import {
   encodeRepositoryPath,
@@ -12,6 +11,7 @@ import {
   parseMarkerName,
   tombstonesPrefix,
 } from "./keys.ts";
+import type { SlotReadDeps } from "./stored-slot.ts";
 
 /** An incarnation of a repository as a member of a pool. */
 export interface IncarnationMarker extends MarkerParts {
@@ -58,11 +58,7 @@ export async function findMarker(
 }
 
 /** The keys of the markers that a generation's incarnation should have but that are missing. `writeMarkers` restores them. */
-export async function missingMarkers(
-  generation: Generation,
-  deps: { readonly store: ObjectStore; readonly reader: GenerationReader },
-  signal: AbortSignal,
-): Promise<readonly string[]> {
+export async function missingMarkers(generation: Generation, deps: SlotReadDeps, signal: AbortSignal): Promise<readonly string[]> {
   const { poolId, repoId, path, ancestors } = generation;
   const prefixes = markerPrefixes(poolId, ancestors.length > 0);
   const found = await Promise.all(prefixes.map((prefix) => findMarker(deps.store, prefix, repoId, signal)));

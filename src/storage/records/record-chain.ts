@@ -1,13 +1,7 @@
-import { Backoff, type Clock, CodedError, type Random, randomHex, startDeadline } from "../../base/index.ts";
-import { type ListedObject, listAll, type ObjectStore } from "../../objectstore/index.ts";
+import { Backoff, CodedError, randomHex, startDeadline } from "../../base/index.ts";
+import { type ListedObject, listAll, type StoreDeps } from "../../objectstore/index.ts";
 import { damageError } from "./damage-error.ts";
 import { digestOfBytes } from "./generation.ts";
-
-export interface RecordChainDeps {
-  readonly store: ObjectStore;
-  readonly clock: Clock;
-  readonly random: Random;
-}
 
 /** One record of a chain. */
 export interface ChainRecord {
@@ -30,10 +24,10 @@ const maxOutdatedLength = 256;
  */
 export class RecordChain {
   readonly #prefix: string;
-  readonly #deps: RecordChainDeps;
+  readonly #deps: StoreDeps;
 
   /** `prefix` ends in a slash. */
-  constructor(prefix: string, deps: RecordChainDeps) {
+  constructor(prefix: string, deps: StoreDeps) {
     this.#prefix = prefix;
     this.#deps = deps;
   }

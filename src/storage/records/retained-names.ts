@@ -1,15 +1,10 @@
 import { CodedError } from "../../base/index.ts";
-import { findObject, type ObjectStore } from "../../objectstore/index.ts";
+import { findObject } from "../../objectstore/index.ts";
 import { ifDamaged } from "./damage-error.ts";
 import { artifactsOf, type Generation } from "./generation.ts";
-import type { GenerationReader } from "./generation-reader.ts";
 import { encodeRepositoryPath, slotKey } from "./keys.ts";
+import type { SlotReadDeps } from "./stored-slot.ts";
 import { needsUpgrade } from "./successor.ts";
-
-export interface RetainedDeps {
-  readonly store: ObjectStore;
-  readonly reader: GenerationReader;
-}
 
 /** What one incarnation of a repository still needs. */
 export interface Retained {
@@ -35,7 +30,7 @@ export async function readRetained(
   last: Generation,
   newest: Pick<Generation, "n">,
   sinceMs: number,
-  deps: RetainedDeps,
+  deps: SlotReadDeps,
   signal: AbortSignal,
 ): Promise<Retained> {
   const { path, repoId } = last;
@@ -65,7 +60,7 @@ export async function writtenAtMs(
   path: string,
   n: number,
   newest: Pick<Generation, "n">,
-  { store }: RetainedDeps,
+  { store }: SlotReadDeps,
   signal: AbortSignal,
 ): Promise<number> {
   for (let slot = n; slot <= newest.n; slot++) {

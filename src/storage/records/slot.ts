@@ -1,5 +1,5 @@
-import { backoffMs, type Clock, CodedError, type Random, withJitter } from "../../base/index.ts";
-import type { ObjectStore } from "../../objectstore/index.ts";
+import { backoffMs, CodedError, withJitter } from "../../base/index.ts";
+import type { StoreDeps } from "../../objectstore/index.ts";
 import type { Generation, Lease } from "./generation.ts";
 import type { GenerationDraft } from "./generation-codec.ts";
 import { brokenChain, type GenerationReader } from "./generation-reader.ts";
@@ -16,12 +16,9 @@ export interface SlotLeases {
   expectGrant(generation: Generation): (isWon: boolean) => void;
 }
 
-export interface SlotDeps {
+export interface SlotDeps extends StoreDeps {
   readonly leases: SlotLeases;
-  readonly store: ObjectStore;
   readonly reader: GenerationReader;
-  readonly clock: Clock;
-  readonly random: Random;
   /** Called with each generation that this node has written, and the newest one that it knew before. Must not throw. */
   readonly onWritten?: (generation: Generation, previous: Generation | undefined) => void;
 }

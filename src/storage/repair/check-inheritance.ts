@@ -1,19 +1,15 @@
+import type { StoreDeps } from "../../objectstore/index.ts";
 import { type Ancestor, readInheritance, writeInheritance } from "../lfs/inheritance.ts";
 import { forksPrefix, inheritanceKey } from "../lfs/lfs-keys.ts";
 import { ifDamaged } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
-import { RecordChain, type RecordChainDeps } from "../records/record-chain.ts";
+import { RecordChain } from "../records/record-chain.ts";
 import { type Findings, noFindings, problem, repairable } from "./findings.ts";
 
 /**
  * Checks a fork's list of the incarnations whose LFS objects it reads against their records of forks, from which it can be written again.
  */
-export async function checkInheritance(
-  incarnation: Generation,
-  repair: boolean,
-  deps: RecordChainDeps,
-  signal: AbortSignal,
-): Promise<Findings> {
+export async function checkInheritance(incarnation: Generation, repair: boolean, deps: StoreDeps, signal: AbortSignal): Promise<Findings> {
   if (incarnation.ancestors.length === 0) return noFindings;
   const stored = await readInheritance(deps.store, incarnation, signal).catch(ifDamaged(undefined));
   const derived: Ancestor[] = [];

@@ -1,10 +1,10 @@
 import { parseJson } from "../../base/index.ts";
-import { digestOfObject, findObject, listAll, type ObjectStore } from "../../objectstore/index.ts";
+import { digestOfObject, findObject, listAll, type ObjectStore, type StoreDeps } from "../../objectstore/index.ts";
 import { readInheritance } from "../lfs/inheritance.ts";
 import { contentsPrefix, forksOfAcceptedKey, lfsLocksPrefix, lfsObjectKey } from "../lfs/lfs-keys.ts";
 import { ifDamaged } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
-import { RecordChain, type RecordChainDeps } from "../records/record-chain.ts";
+import { RecordChain } from "../records/record-chain.ts";
 import { checkInheritance } from "./check-inheritance.ts";
 import { type Findings, mergeFindings, noFindings, repairable } from "./findings.ts";
 
@@ -12,7 +12,7 @@ import { type Findings, mergeFindings, noFindings, repairable } from "./findings
 export async function checkLfs(
   incarnation: Generation,
   { content, repair }: { readonly content: boolean; readonly repair: boolean },
-  deps: RecordChainDeps,
+  deps: StoreDeps,
   signal: AbortSignal,
 ): Promise<Findings> {
   const inheritance = await checkInheritance(incarnation, repair, deps, signal);
@@ -65,7 +65,7 @@ async function listObjects(
   return { present, receipts };
 }
 
-async function checkLocks(incarnation: Generation, repair: boolean, deps: RecordChainDeps, signal: AbortSignal): Promise<Findings> {
+async function checkLocks(incarnation: Generation, repair: boolean, deps: StoreDeps, signal: AbortSignal): Promise<Findings> {
   const locks = new RecordChain(lfsLocksPrefix(incarnation), deps);
   const n = await locks.newestNumber(signal);
   if (n === 0) return noFindings;

@@ -1,7 +1,5 @@
-import { inBatches } from "../../objectstore/index.ts";
-import type { ArtifactDeps } from "../artifacts/artifacts.ts";
+import { inBatches, type StoreDeps } from "../../objectstore/index.ts";
 import { artifactDamage } from "../artifacts/check-artifact.ts";
-import type { RefTables } from "../artifacts/ref-tables.ts";
 import type { ChangeDeps, ChangeOptions } from "../commit/change-repository.ts";
 import { isUnreadable } from "../records/damage-error.ts";
 import { formatOf } from "../records/formats.ts";
@@ -43,8 +41,7 @@ export interface StoreRepair {
   upload(generation: Generation, artifact: Artifact, file: string, signal: AbortSignal): Promise<void>;
 }
 
-interface StoreRepairDeps extends ChangeDeps, ArtifactDeps {
-  readonly refTables: RefTables;
+interface StoreRepairDeps extends ChangeDeps {
   /** Throws unless the store accepts writes. */
   readonly checkWritable: () => void;
 }
@@ -112,7 +109,7 @@ async function mayPredateMarker(key: string, newest: Generation, deps: SlotReadD
  * In pages, the paths of the repositories that are live or whose newest record cannot be read. Where only that record had the path, gives
  * the digest from its key.
  */
-async function* pathsToCheck(deps: ArtifactDeps, signal: AbortSignal): AsyncGenerator<readonly string[]> {
+async function* pathsToCheck(deps: StoreDeps, signal: AbortSignal): AsyncGenerator<readonly string[]> {
   const scan = new RepositoryScan(deps);
   for await (const page of scan.pages(signal)) {
     const paths: string[] = [];

@@ -1,7 +1,6 @@
 import { CodedError, Mutex } from "../../base/index.ts";
-import { listPages, type ObjectStore } from "../../objectstore/index.ts";
+import { listPages, type ObjectStore, type StoreDeps } from "../../objectstore/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { ArtifactDeps } from "../artifacts/artifacts.ts";
 import { RefTables } from "../artifacts/ref-tables.ts";
 import { isUnreadable } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
@@ -27,13 +26,13 @@ export interface ScannedRepository {
  * `failed_precondition`.
  */
 export class RepositoryScan {
-  readonly #store: ArtifactDeps["store"];
+  readonly #store: ObjectStore;
   readonly #reader: GenerationReader;
   readonly #refTables: RefTables;
   readonly #largeCounts = new Mutex();
 
   /** The caller owns the store. */
-  constructor(deps: ArtifactDeps) {
+  constructor(deps: StoreDeps) {
     this.#store = deps.store;
     this.#reader = new GenerationReader({ knownGenerations: 1, knownGenerationsBytes: 1 }, deps);
     this.#refTables = new RefTables({ refTableCacheBytes: 1 }, deps);
