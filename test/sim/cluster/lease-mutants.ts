@@ -71,7 +71,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L6: leases serve every read of the node",
     theme: "broken clocks",
-    seed: 18,
+    seed: 21,
     shows: staleRead,
     edits: [
       edit(
