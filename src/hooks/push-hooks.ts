@@ -54,11 +54,12 @@ const outboxWriteTimeoutMs = 10_000;
 const maxFailures = 10;
 /** Maximum entries read in one round that are deferred or handled by another node. */
 const maxDeferred = 1000;
+const maxBackoffMs = 3_600_000;
 /** An outbox entry is dropped after this time. */
 const maxAgeMs = 7 * 24 * 3_600_000;
 
-/** The outcome for an outbox entry in one round. "skipped": it is another node's, or its push is not committed. */
-type DeliveryOutcome = "done" | "skipped" | "backoff" | "failed";
+/** The outcome for an outbox entry in one round. "skipped": it is another node's, or its push is not committed. "waiting": it stays in the backlog. */
+type DeliveryOutcome = "done" | "skipped" | "waiting" | "failed";
 
 /** The steps of one delivery. Neither rejects. */
 interface Delivery {
@@ -76,6 +77,8 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
   readonly #deps: PushHooksDeps;
   /** The outbox entries whose pushes are being committed or delivered, by id. */
   readonly #inFlight = new Map<string, OutboxEntry>();
+  /** The entries of the backlog that this process has tried to deliver. */
+  readonly #attempted = new Set<string>();
   /** How many entries the last round has skipped. */
   #skipped = 0;
   /** Aborts when there may be entries to take over. The round then leaves its deliveries running, so that none of them delays the next. */
@@ -155,10 +158,11 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
       if (!this.#inFlight.has(pending.id)) listed.push(pending);
     }
     for (const id of gone) backlog.delete(id);
+    for (const id of this.#attempted) if (!backlog.has(id)) this.#attempted.delete(id);
     // In random order, so that entries which always fail do not starve the others.
     const left = [...shuffle(random, listed)];
-    const counts: Record<DeliveryOutcome, number> = { done: 0, skipped: 0, backoff: 0, failed: 0 };
-    const mayContinue = () => !running.signal.aborted && counts.failed < maxFailures && counts.skipped + counts.backoff < maxDeferred;
+    const counts: Record<DeliveryOutcome, number> = { done: 0, skipped: 0, waiting: 0, failed: 0 };
+    const mayContinue = () => !running.signal.aborted && counts.failed < maxFailures && counts.skipped + counts.waiting < maxDeferred;
     const work = async () => {
       while (left.length > 0 && mayContinue()) counts[await this.#tryRedeliver(left.pop() as PendingEntry, signal)]++;
     };
@@ -194,6 +198,8 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
       outcome = entry ? await this.#redeliver(entry, signal) : "skipped";
     } catch (error) {
       if (!signal.aborted) this.#deps.logger.warn("cannot notify hooks of an earlier push now", { ...entry?.repository, error });
+      // Damaged entries say nothing about the listeners, and must not end the round.
+      if (!entry && CodedError.is(error, "corrupt")) outcome = "waiting";
     }
     const backlog = this.backlog.entries;
     if (outcome === "done" || outcome === "skipped") backlog.delete(id);
@@ -211,8 +217,8 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
       return "done";
     }
     // The backoff grows, so that the retries do not add up for hooks that are down for long. A takeover or a restart tries at once.
-    const isRetry = toldAtMs !== undefined && this.backlog.entries.has(entry.id);
-    if (isRetry && clock.now() - toldAtMs < toldAtMs - writtenAtMs - backoffSlackMs) return "backoff";
+    const isRetry = toldAtMs !== undefined && this.#attempted.has(entry.id);
+    if (isRetry && clock.now() - toldAtMs < Math.min(toldAtMs - writtenAtMs, maxBackoffMs) - backoffSlackMs) return "waiting";
     const applied: AppliedCommands = entry.moved ? entry : await outbox.appliedCommands(entry, signal);
     if (applied.openAfter !== undefined) {
       this.#recheck(Math.abs(clock.now() - writtenAtMs));
@@ -220,7 +226,7 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     }
     const hooks = applied.commands.length > 0 ? await this.#hooksOf(entry.repository) : undefined;
     if (hooks)
-      return await abortable(this.#deliver(entry, applied, hooks, () => {}).recorded, this.#superseded.signal).catch(() => "skipped");
+      return await abortable(this.#deliver(entry, applied, hooks, () => {}).recorded, this.#superseded.signal).catch(() => "waiting");
     await outbox.remove(entry, signal);
     return "done";
   }
@@ -260,7 +266,11 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
   async #record(entry: OutboxEntry, failed: readonly string[], left: OutboxEntry | undefined): Promise<DeliveryOutcome> {
     const { clock, logger, repositories } = this.#deps;
     const { outbox } = repositories;
-    if (failed.length > 0) this.backlog.entries.set(entry.id, entry.writtenAtMs);
+    if (failed.length === 0) this.backlog.entries.delete(entry.id);
+    else {
+      this.backlog.entries.set(entry.id, entry.writtenAtMs);
+      this.#attempted.add(entry.id);
+    }
     const attempt = failed.length === 0 || this.#closing.signal.aborted ? {} : { toldAtMs: clock.now() };
     using deadline = startDeadline(clock, outboxWriteTimeoutMs);
     try {

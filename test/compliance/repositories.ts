@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { neverAborted, type RepositoryName, toByteString } from "../../src/base/index.ts";
 import type { RefResult, RefUpdate } from "../../src/refs/index.ts";
 import type { Repositories, RepositoryWrite } from "../../src/repository/index.ts";
+import type { Origin } from "../../src/repository/write/write-request.ts";
 import { packOf } from "../support/git/git-fixture-push.ts";
 import { TempRepo } from "../support/git/temp-repo.ts";
 import { codeOf, named, plain, type RepositoriesUnderTest, repositoryScenes } from "../support/repository/repository-scenes.ts";
@@ -64,17 +65,21 @@ export function repositoriesCompliance(title: string, start: () => Promise<Repos
       const name = named("life/draft.git");
       const hooks = [{ path: "pre-receive", type: "file", mode: 0o755, content: Buffer.from("#!/bin/sh\nexit 1\n") }] as const;
       const draft = () => repositories.draft(name, { ...plain, hooks }, neverAborted);
-      const push = (write: RepositoryWrite, ...branches: string[]) => {
+      const push = (write: RepositoryWrite, branches: string[], origin: Origin = "bundle") => {
         const updates = [...branches.map((branch) => ({ ref: `refs/heads/${branch}`, oldOid: zero, newOid })), tag];
-        return write.push({ origin: "bundle", commands: updates, atomic: true, pack: Readable.from([pack]) }, neverAborted);
+        return write.push({ origin, commands: updates, atomic: true, pack: Readable.from([pack]) }, neverAborted);
       };
       await using rejected = await draft();
       await using winner = await draft();
       await using loser = await draft();
-      expect(await push(rejected, "a", "a/b")).toMatchObject([{ problem: "atomic" }, { problem: "name conflict" }, { problem: "atomic" }]);
+      expect(await push(rejected, ["a", "a/b"])).toMatchObject([
+        { problem: "atomic" },
+        { problem: "name conflict" },
+        { problem: "atomic" },
+      ]);
       expect(await repositories.exists(name, neverAborted)).toBe(false);
-      expect(reasons(await push(winner, "trunk"))).toEqual(["ok", "ok"]);
-      expect(await push(loser, "late")).toMatchObject([{ error: { code: "repository_exists" } }, { status: "rejected" }]);
+      expect(reasons(await push(winner, ["trunk"]))).toEqual(["ok", "ok"]);
+      expect(await codeOf(push(loser, ["late"], "import"))).toBe("repository_exists");
       expect(await codeOf(draft())).toBe("repository_exists");
 
       await using version = await repositories.open(name, neverAborted);

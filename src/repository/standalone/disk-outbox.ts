@@ -1,6 +1,6 @@
 import { open, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { CodedError, identifyProcess, isRunning, type ProcessIdentity, parseJson } from "../../base/index.ts";
+import { CodedError, identifyProcess, isRunning, type ProcessIdentity, parseJson, undefinedIfNotFound } from "../../base/index.ts";
 import { type AppliedCommands, type Outbox, type OutboxEntry, type PendingEntry, parseOutboxEntry } from "../../hooks/index.ts";
 import { type RefSnapshot, zeroOid } from "../../refs/index.ts";
 import { earlyWriteFailure } from "./disk-error.ts";
@@ -51,12 +51,16 @@ export class DiskOutbox implements Outbox {
   }
 
   async *pending(): AsyncGenerator<PendingEntry> {
+    const failures: unknown[] = [];
     for (const { outboxDir } of this.#deps.storages) {
       // A storage that takes no writes may lack the directory.
-      for (const name of await readdir(outboxDir).catch(() => [])) {
+      const names = await readdir(outboxDir)
+        .catch(undefinedIfNotFound)
+        .catch((error: unknown) => void failures.push(error));
+      for (const name of names ?? []) {
         if (!name.endsWith(suffix)) continue;
         const read = async () => {
-          const text = await readFile(join(outboxDir, name), "utf8").catch(() => undefined);
+          const text = await readFile(join(outboxDir, name), "utf8").catch(undefinedIfNotFound);
           if (text === undefined) return undefined;
           const entry = parseOutboxEntry(text) as (OutboxEntry & { readonly process: ProcessIdentity }) | undefined;
           if (!entry)
@@ -66,6 +70,8 @@ export class DiskOutbox implements Outbox {
         yield { id: name.slice(0, -suffix.length), read };
       }
     }
+    // It stays in the backlog, and does not keep the other storages' entries from being delivered.
+    if (failures.length > 0) yield { id: "unlisted", read: () => Promise.reject(failures[0]) };
   }
 
   async appliedCommands(entry: OutboxEntry, signal: AbortSignal): Promise<AppliedCommands> {

@@ -66,14 +66,16 @@ export async function checkVacant(storage: StorageDirectory, relativePath: strin
   await checkNoRepository(target, relativePath);
 }
 
-/** Renames a finished repository to its path. Errors: `repository_exists`, `invalid_path`, `failed_precondition`. */
+/** Renames a finished repository to its path. Errors: `repository_exists`, `invalid_path`, `failed_precondition`, `outcome_unknown`. */
 export async function placeRepository(storage: StorageDirectory, relativePath: string, draft: string): Promise<void> {
   const target = await storage.locate(relativePath);
   await checkParents(storage, relativePath);
   try {
     await makeDir(dirname(target));
     await rename(draft, target);
-    await fsyncPath(dirname(target));
+    await fsyncPath(dirname(target)).catch((cause: unknown) => {
+      throw new CodedError("outcome_unknown", "the repository was created, but may not survive a crash", { relativePath }, { cause });
+    });
   } catch (error) {
     if (!["ENOTEMPTY", "EEXIST", "ENOTDIR"].includes(errnoOf(error) ?? "")) throw error;
     await checkNoRepository(target, relativePath);

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { neverAborted, unknownCaller } from "../../../src/base/index.ts";
 import { type AppliedCommands, Hooks, type Outbox, type OutboxEntry, PushHooks } from "../../../src/hooks/index.ts";
@@ -118,12 +118,19 @@ test("after a crash in post-receive, a standalone node notifies the refs that th
   expect(readdirSync(outboxDir)).toEqual([]);
 });
 
-test("a damaged entry stays in the backlog", async () => {
+test("damaged entries and an unreadable outbox stay in the backlog, and delay no other entry", async () => {
   await using dir = await tempDir();
-  writeFileSync(`${dir.path}/1.json`, "{");
-  const { pushHooks } = nodeOn(new DiskOutbox({ storages: [{ name: "default", outboxDir: dir.path }] } as never));
+  for (let id = 0; id < 200; id++) writeFileSync(`${dir.path}/${id}.json`, "{");
+  symlinkSync("loop", `${dir.path}/loop`);
+  const storages = [
+    { name: "broken", outboxDir: `${dir.path}/loop` },
+    { name: "default", outboxDir: dir.path },
+  ];
+  const now = { objectFormat: "sha1", refs: new Map([[a.ref, { oid: a.newOid }]]) };
+  const { pushHooks, enqueue, notified } = nodeOn(new DiskOutbox({ storages, readRefs: async () => now } as never));
+  await (await enqueue())?.postReceive(undefined);
   await expect(pushHooks.task.runOnce()).rejects.toMatchObject({ code: "node_unavailable" });
-  expect(pushHooks.backlog.checks).toMatchObject([{ name: "hook_outbox", ok: false }]);
+  expect([notified, pushHooks.backlog.entries.size]).toEqual([[[a.ref]], 201]);
 });
 
 test("many undecided entries delay the early round after an interrupted push", async () => {
@@ -144,15 +151,20 @@ test("many undecided entries delay the early round after an interrupted push", a
   await running;
 });
 
-test("a node that takes over an entry tries it at once, and then keeps its backoff", async () => {
+test("a node that takes over an entry tries it at once, and then keeps its backoff, of at most an hour", async () => {
   const { outbox, entries } = memoryOutbox(() => ({ commands: [a] }));
   const { clock, pushHooks, enqueue, notified } = nodeOn(outbox, async () => 500);
   await (await enqueue())?.postReceive(undefined);
   for (const entry of [...entries.values()])
-    entries.set(entry.id, { ...entry, writtenAtMs: clock.now() - 3_600_000, toldAtMs: clock.now() });
+    entries.set(entry.id, { ...entry, writtenAtMs: clock.now() - 4 * 24 * 3_600_000, toldAtMs: clock.now() });
+  // An earlier round has listed them, but stopped before it read them.
+  for (const id of entries.keys()) pushHooks.backlog.entries.set(id, clock.now());
   await expect(pushHooks.task.runOnce()).rejects.toThrow("hooks have not accepted");
   await pushHooks.task.runOnce();
-  expect(notified).toEqual([[a.ref]]);
+  expect(notified).toHaveLength(1);
+  await clock.advance(3_600_000);
+  await expect(pushHooks.task.runOnce()).rejects.toThrow("hooks have not accepted");
+  expect(notified).toHaveLength(2);
 });
 
 test("a listener that hangs does not delay a takeover", async () => {
@@ -173,8 +185,10 @@ test("a listener that hangs does not delay a takeover", async () => {
   pushHooks.task.wake();
   await clock.advance(0);
   await second.promise;
-  expect(notified).toEqual([[a.ref], [b.ref]]);
+  expect([notified, pushHooks.backlog.entries.size]).toEqual([[[a.ref], [b.ref]], 1]);
   release.resolve(200);
   stop.abort();
   await running;
+  await pushHooks[Symbol.asyncDispose]();
+  expect(pushHooks.backlog.entries.size).toBe(0);
 });

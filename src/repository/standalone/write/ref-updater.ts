@@ -48,6 +48,7 @@ export class RefUpdater {
   readonly #results = new Map<RefUpdate, RefResult>();
   /** Whether this push decides on HEAD. */
   #choosesHead = false;
+  #mayHaveMoved = false;
 
   constructor(target: RefUpdaterTarget, push: WriteRequest, move: RefMove, deps: RefMoveDeps) {
     this.#target = target;
@@ -56,9 +57,12 @@ export class RefUpdater {
     this.#deps = deps;
   }
 
-  /** `view` is the current state. An update without a result may or may not have been made. */
+  /** `view` is the current state. An update without a result may or may not have been made. If this rejects, no ref has moved. */
   async run(view: RefSnapshot): Promise<ReadonlyMap<RefUpdate, RefResult>> {
-    await this.#update(view);
+    await this.#update(view).catch((error: unknown) => {
+      if (!this.#mayHaveMoved) throw error;
+      this.#deps.logger.warn("a push failed after some of its refs had moved", { relativePath: this.#target.relativePath, error });
+    });
     if (this.#choosesHead) await this.#correctHead();
     return this.#results;
   }
@@ -76,7 +80,7 @@ export class RefUpdater {
       // Git refused updates whose old values are right. Another attempt would fail too.
       if (failure?.reason !== undefined && !failure.partly) return await this.#refuse(live, failure.reason);
       await this.#chooseHead(newest, live);
-      failure = await this.#move.move(live);
+      failure = await this.#tryMove(live);
       if (!failure) {
         for (const update of live) this.#accept(update);
         return;
@@ -84,6 +88,12 @@ export class RefUpdater {
       newest = await this.#target.repository.read(neverAborted);
       if (failure.partly) this.#acceptMoved(newest, live);
     }
+  }
+
+  async #tryMove(updates: readonly RefUpdate[]): Promise<RefMoveFailure | undefined> {
+    const failure = await this.#move.move(updates);
+    if (!failure || failure.partly) this.#mayHaveMoved = true;
+    return failure;
   }
 
   /**
@@ -100,7 +110,7 @@ export class RefUpdater {
     // The last group is next. Deletions come first, because they free names for other refs.
     const groups = [...halves(live.filter((update) => !isDelete(update))), ...halves(live.filter(isDelete))];
     for (let group = groups.pop(); group; group = groups.pop()) {
-      const failure = await this.#move.move(group);
+      const failure = await this.#tryMove(group);
       if (!failure) for (const update of group) this.#accept(update);
       else if (failure.partly) this.#acceptMoved(await this.#target.repository.read(neverAborted), group);
       else if (group.length > 1) groups.push(...halves(group));
