@@ -1,8 +1,8 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Span as ApiSpan, Context, SpanOptions } from "@opentelemetry/api";
-import type { ReadableSpan, SpanExporter } from "@opentelemetry/sdk-trace";
 import { type Clock, CodedError, type Random, randomHex } from "../base/index.ts";
 import type { Logger } from "./logger.ts";
+import { loggingExporter } from "./logging-exporter.ts";
 import type { Span, SpanFields, TracedCall, Tracer } from "./tracer.ts";
 
 export interface TracingOptions {
@@ -175,21 +175,4 @@ function kindOf(error: unknown): string {
   if (error instanceof Error) return error.name;
   // An HTTP status code.
   return typeof error === "number" ? String(error) : "unknown";
-}
-
-/** Logs when the collector stops accepting spans, and when it recovers. */
-export function loggingExporter(exporter: SpanExporter, endpoint: string, logger: Logger): SpanExporter {
-  let isFailing = false;
-  return {
-    export: (spans: ReadableSpan[], done) =>
-      exporter.export(spans, (result) => {
-        const failed = result.code !== 0;
-        if (failed && !isFailing) logger.warn("traces are lost: the collector does not accept them", { endpoint, error: result.error });
-        if (!failed && isFailing) logger.info("the collector accepts traces again", { endpoint });
-        isFailing = failed;
-        // Otherwise OpenTelemetry would report every failure itself.
-        done({ code: 0 });
-      }),
-    shutdown: () => exporter.shutdown(),
-  };
 }

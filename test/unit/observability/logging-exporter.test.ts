@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { loggingExporter } from "../../../src/observability/open-telemetry.ts";
+import { loggingExporter } from "../../../src/observability/logging-exporter.ts";
 
 test("a receiver that takes no traces is logged once, and once more when it takes them again", () => {
   let fails = true;
