@@ -72,4 +72,5 @@ else {
   } else if (Number(values.workers) > 0) await runJobs(gossipWorker, jobs, Number(values.workers), report);
   else for (const job of jobs) report(await runJob(job));
 }
-process.exitCode = failed ? 1 : 0;
+// After a cluster simulation, an open handle would keep the process alive.
+process.stdout.write("", () => process.exit(failed ? 1 : 0));
