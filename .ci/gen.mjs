@@ -1,5 +1,5 @@
 // Generates files: from proto/, the TypeScript types, the schema that the program loads and the descriptor set for reflection; from
-// src/ring/rendezvous.wat, the assembled bytes in wasm-memory.ts. With --check, it writes nothing and fails if the
+// src/ring/rendezvous.wat, the module with its assembled bytes. With --check, it writes nothing and fails if the
 // committed files differ.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -15,12 +15,12 @@ const check = process.argv.includes("--check");
 const types = join(root, "src", "proto", "gen");
 const descriptors = join(root, "proto", "descriptors.binpb");
 const schema = join(root, "proto", "schema.json");
-const wasm = join(root, "src", "ring", "wasm-memory.ts");
+const wasm = join(root, "src", "ring", "rendezvous-wasm.ts");
 const scratch = check ? mkdtempSync(join(tmpdir(), "gen-")) : undefined;
 const typesOut = scratch ? join(scratch, "types") : types;
 const descriptorsOut = scratch ? join(scratch, "descriptors.binpb") : descriptors;
 const schemaOut = scratch ? join(scratch, "schema.json") : schema;
-const wasmOut = scratch ? join(scratch, "wasm-memory.ts") : wasm;
+const wasmOut = scratch ? join(scratch, "rendezvous-wasm.ts") : wasm;
 
 function files(dir) {
   return readdirSync(dir)
@@ -77,10 +77,10 @@ const assembled = wabt.parseWat("rendezvous.wat", readFileSync(join(root, "src",
 const lines = Buffer.from(assembled)
   .toString("base64")
   .match(/.{1,120}/g);
-const constant = /(?<=^const rendezvousWasm: string = \[\n)[^\]]*/m;
-const module = readFileSync(wasm, "utf8");
-if (!constant.test(module)) throw new Error(`${wasm} has no constant rendezvousWasm`);
-writeFileSync(wasmOut, module.replace(constant, lines.map((line) => `  "${line}",\n`).join("")));
+writeFileSync(
+  wasmOut,
+  `/** rendezvous.wat assembled, base64; written by \`npm run gen\`. */\nexport const rendezvousWasm: string = [\n${lines.map((line) => `  "${line}",\n`).join("")}].join("");\n`,
+);
 
 if (scratch) {
   const names = (dir) => files(dir).map((path) => relative(dir, path));

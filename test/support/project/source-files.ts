@@ -13,5 +13,5 @@ export const projectFiles: readonly string[] = execFileSync("git", ["ls-files", 
 
 /** TypeScript files written by people. Generated files are left out. */
 export const writtenTypeScript: readonly string[] = projectFiles.filter(
-  (path) => /\.tsx?$/.test(path) && !path.startsWith("src/proto/gen/") && path !== "src/ring/wasm-memory.ts",
+  (path) => /\.tsx?$/.test(path) && !path.startsWith("src/proto/gen/") && path !== "src/ring/rendezvous-wasm.ts",
 );
