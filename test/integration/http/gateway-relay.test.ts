@@ -190,7 +190,7 @@ test("a transfer ends if nothing moves and the cluster takes the owner for dead"
   await clock.advance(60_000);
   near.owners[0] = memberInfo("owner-0", { status: "failed" });
   await clock.advance(10_000);
-  expect((await pushing).body).toContain("outcome unknown");
+  expect(await pushing).toMatchObject({ status: 200, body: expect.stringContaining("outcome unknown") });
 });
 
 test("a client that sends nothing more is cut off, and one that waits for the owner is not", async () => {
@@ -212,7 +212,7 @@ test("a client that sends nothing more is cut off, and one that waits for the ow
   expect(await cut).toMatchObject([{ code: "ECONNRESET" }]);
   near.owners[0] = memberInfo("owner-0", { status: "failed" });
   await clock.advance(10_000);
-  expect((await waiting).body).toContain("outcome unknown");
+  expect(await waiting).toMatchObject({ status: 200, body: expect.stringContaining("outcome unknown") });
 });
 
 test("a client that leaves ends the owner's work", async () => {

@@ -43,7 +43,7 @@ test("every push that stock git calls successful is in a later clone, although e
       await git("init", "-q", "-b", `b${writer}`, work);
       let tip = "";
       // Batches make the number of requests vary.
-      for (let i = 0; i < 8 || seen.size < faults.length; i++) {
+      for (let i = 0; i < 8 || (i < 40 && seen.size < faults.length); i++) {
         await git("-C", work, "commit", "-q", "--allow-empty", "-m", `${writer}.${i}`);
         const { code } = await runGit(["-C", work, "push", "-q", url, `b${writer}`]);
         if (code === 0) tip = (await git("-C", work, "rev-parse", "HEAD")).trim();
@@ -52,6 +52,7 @@ test("every push that stock git calls successful is in a later clone, although e
     }),
   );
   failing = false;
+  expect(seen.size).toBe(faults.length);
   const clone = join(nodes.root, "clone");
   await git("clone", "-q", "--mirror", url, clone);
   await git("-C", clone, "fsck", "--full", "--strict");

@@ -131,7 +131,14 @@ test("a push gets one quarantine when it needs it, which is removed when the cal
     expect(open).toBe(1);
     throw new CodedError("protocol_error", "nonsense");
   };
-  fixture.git = fakePushGit(() => ({ examine }));
+  const { receivePack, quarantine } = fakePushGit(() => ({ examine }));
+  fixture.git = {
+    quarantine,
+    receivePack: (...args) => {
+      expect(open).toBe(0);
+      return receivePack(...args);
+    },
+  };
   await expect(push(fixture)).rejects.toMatchObject({ code: "protocol_error" });
   expect(open).toBe(0);
 });
