@@ -137,7 +137,7 @@ export class ServerProbe implements AsyncDisposable {
 }
 
 /**
- * Waits up to `ms` for `work`. Time during which this process is blocked or gets no processor hardly counts; otherwise
+ * Waits up to `ms` for `work`. Time during which this process is blocked or gets no CPU time hardly counts; otherwise
  * a busy process would consider every server slow.
  * Errors: `deadline_exceeded`, those of `work`, the signal's reason. `work` continues after a timeout.
  */

@@ -320,12 +320,12 @@ test("a push that hooks only listen to is served alone if its ref has become an 
   await using scene = await JointScene.create();
   const base = await scene.newest();
   const tip = await commitOn(scene, "b.txt", "b\n");
-  const heard = (ref: string) => ({ refs: { [ref]: tip }, prerequisite: Promise.resolve() });
+  const notified = (ref: string) => ({ refs: { [ref]: tip }, prerequisite: Promise.resolve() });
   await scene.storage.setSymbolicRef(base.path, "refs/heads/alias", "refs/heads/target", neverAborted);
-  const results = await scene.push(base, heard("refs/heads/alias"), heard("refs/heads/b"));
+  const results = await scene.push(base, notified("refs/heads/alias"), notified("refs/heads/b"));
   expect(results).toMatchObject([{ value: undefined }, { value: [{ status: "ok" }] }]);
   scene.beforeCheck = async () => void (await scene.storage.setSymbolicRef(base.path, "refs/heads/late", "refs/heads/c", neverAborted));
-  expect(await scene.push(await scene.newest(), heard("refs/heads/late"))).toMatchObject([{ reason: { code: "conflict" } }]);
+  expect(await scene.push(await scene.newest(), notified("refs/heads/late"))).toMatchObject([{ reason: { code: "conflict" } }]);
 });
 
 test("on a fast store, the pushes that arrive during a commit wait for it, and share the next one", async () => {

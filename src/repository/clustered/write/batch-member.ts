@@ -81,7 +81,8 @@ export class RunningBatches {
 
   /** Waits for the batches that move any ref of `members`. */
   async untilNoneMoves(key: string, members: readonly BatchMember[]): Promise<void> {
-    for (const batch of this.#of(key)) if (refsOf(members).some((ref) => batch.refs.has(ref))) await batch.ended;
+    const refs = refsOf(members);
+    for (const batch of this.#of(key)) if (refs.some((ref) => batch.refs.has(ref))) await batch.ended;
   }
 
   async drained(): Promise<void> {

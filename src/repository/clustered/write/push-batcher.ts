@@ -96,10 +96,11 @@ export class PushBatcher implements AsyncDisposable {
     try {
       const generation = this.#newest(waiting);
       await using pin = await this.#deps.cache.acquireGeneration(generation, this.#closing.signal);
-      const current = waiting.filter((member) => member.holdsOn(generation));
+      const outdated = new Set(waiting.filter((member) => !member.holdsOn(generation)));
+      const current = waiting.filter((member) => !outdated.has(member));
       const { together, later, refused, alone } = planBatch(pin, current);
       for (const [member, results] of refused) member.resolve(results);
-      serveAlone([...alone, ...waiting.filter((member) => !member.holdsOn(generation))]);
+      serveAlone([...alone, ...outdated]);
       await this.#serveBatch(pin, together, maxSplits);
       const overlaps = later.length === 0 && (this.#deps.store.latencyMs ?? 0) >= overlapLatencyMs;
       await this.#running.untilFewerThan(key, overlaps ? maxRunning : 1);
