@@ -3,14 +3,12 @@ import { type ListedObject, listAll, type ObjectStore } from "../objectstore/ind
 import type { TokenRevocations } from "../policy/auth/index.ts";
 import type { RepositoryCheck } from "../repository/index.ts";
 import { type MemberView, nodesWithoutProtection } from "../routing/index.ts";
-import { formatOf, revokedTokensPrefix } from "../storage/index.ts";
+import { describePin, type FormatPin, formatOf, revokedTokensPrefix } from "../storage/index.ts";
 import { PeriodicTask, type TaskDeps } from "../tasks/index.ts";
 
 export interface RevokedTokensOptions {
   /** Whether the node accepts tokens at all. If not, it never reads the list. */
   readonly acceptsTokens: boolean;
-  /** `storage.max_record_format`. It keeps a rollback open, which would make revoked tokens valid again. */
-  readonly maxRecordFormat: number | undefined;
 }
 
 export interface RevokedTokensDeps extends TaskDeps {
@@ -18,6 +16,8 @@ export interface RevokedTokensDeps extends TaskDeps {
   readonly view: () => MemberView;
   /** The newest record format that every member reads. */
   readonly recordFormat: () => number;
+  /** The members' lowest pin. It keeps a rollback open, which would make revoked tokens valid again. Default: none. */
+  readonly pin?: () => FormatPin | undefined;
 }
 
 /** Bounds how long a revoked token stays valid on other nodes, so it has no jitter. */
@@ -120,9 +120,9 @@ export class RevokedTokens implements TokenRevocations {
 
   /** Why no token can be revoked now. */
   #obstacle(): string | undefined {
-    const { maxRecordFormat = formatOf.tokenRevocations } = this.#options;
-    if (maxRecordFormat < formatOf.tokenRevocations) {
-      return `storage.max_record_format is ${maxRecordFormat}, and a rollback would make the token valid again; remove that key, or replace the key in http.token_keys`;
+    const pin = this.#deps.pin?.();
+    if (pin && pin.format < formatOf.tokenRevocations) {
+      return `${describePin(pin)}, and a rollback would make the token valid again; remove that key, or replace the key in http.token_keys`;
     }
     if (this.#deps.recordFormat() >= formatOf.tokenRevocations) return undefined;
     return "a node of the cluster may run an older version that does not enforce token revocations; upgrade or start it first";

@@ -173,7 +173,7 @@ export const keys = {
   "storage.max_record_format": key(
     "integer",
     integer(1, 1000),
-    "The newest record format that the node writes. Set it on every node to the format of the release that you may roll back to. Features that need a newer format fail.",
+    "The newest record format that any member writes while this node is live. Set it to the format of the release that you may roll back to. Features that need a newer format fail.",
     undefined,
     { unset: "the newest format that every member reads" },
   ),

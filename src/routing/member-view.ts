@@ -35,6 +35,8 @@ export interface MemberInfo {
   readonly supportsProbe?: boolean | undefined;
   /** Whether its version enforces neither branch protection nor token revocations. */
   readonly ignoresProtection?: boolean | undefined;
+  /** Its `storage.max_record_format`, which applies to every member. */
+  readonly pinnedFormat?: number | undefined;
   /** Its read lease, if it takes one. */
   readonly lease?: { readonly id: string; readonly termMs: number } | undefined;
   /** The cluster-wide settings in which a live member differs from this node. */
@@ -49,8 +51,9 @@ export interface SettingConflict {
 }
 
 /** A member's note and its conflicts, formatted for display. */
-export function fullNote({ note, conflicts = [] }: MemberInfo): string {
+export function fullNote({ note, conflicts = [], pinnedFormat }: MemberInfo): string {
   const texts = conflicts.map(({ setting, theirs, ours }) => `${setting} differs: ${theirs}, here ${ours}`);
+  if (pinnedFormat !== undefined) texts.push(`pins record format ${pinnedFormat}`);
   return (note === "" ? texts : [note, ...texts]).join("; ");
 }
 

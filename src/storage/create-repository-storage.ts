@@ -50,7 +50,7 @@ import type { StorePurge } from "./purge/store-purge.ts";
 import { createStorePurge } from "./purge/store-purge.ts";
 import type { LostRecordsDeps } from "./records/damage-error.ts";
 import { ifDamaged } from "./records/damage-error.ts";
-import { formatOf, newestRecordFormat } from "./records/formats.ts";
+import { type FormatPin, formatOf, newestRecordFormat } from "./records/formats.ts";
 import type { Artifact, Generation } from "./records/generation.ts";
 import { encodeGeneration } from "./records/generation-codec.ts";
 import { GenerationReader, type GenerationReaderDeps, type GenerationReaderOptions } from "./records/generation-reader.ts";
@@ -104,6 +104,8 @@ export interface RepositoryStorageDeps
    * shares the store.
    */
   readonly sharedRecordFormat?: () => number;
+  /** The lowest pin of the cluster's members. It applies like `maxRecordFormat`. */
+  readonly clusterPin?: () => FormatPin | undefined;
   /** Owned by the caller. Default: the storage takes no lease, and revokes those that records name. */
   readonly leases?: ReadLeases;
   /** Owned by the caller, who also passes a `trackedStore`. Default: writes leave no change marks. */
@@ -158,7 +160,12 @@ class StoreRepositoryStorage implements AsyncDisposable {
     this.#reader = new GenerationReader(options, deps);
     const { recordFormat = newestRecordFormat } = options;
     const shared = deps.sharedRecordFormat ?? (() => recordFormat);
-    this.#writableFormat = () => Math.min(recordFormat, shared(), options.maxRecordFormat ?? recordFormat);
+    const ownPin = { node: options.writer, format: options.maxRecordFormat ?? newestRecordFormat };
+    const pin = () => {
+      const lowest = deps.clusterPin?.();
+      return lowest && lowest.format < ownPin.format ? lowest : ownPin;
+    };
+    this.#writableFormat = () => Math.min(recordFormat, shared(), pin().format);
     const closing = this.#closing.signal;
     const leases = deps.leases ?? withoutOwnLease(deps, closing);
     const noteRecord = (generation: Generation) => {
@@ -166,7 +173,7 @@ class StoreRepositoryStorage implements AsyncDisposable {
     };
     const encode: RecordEncoder = (draft) => {
       const holders = this.#writableFormat() >= formatOf.leases ? leases.holdersOf(draft) : [];
-      const encoded = encodeGeneration({ ...draft, holders }, Math.min(recordFormat, shared()), options.maxRecordFormat);
+      const encoded = encodeGeneration({ ...draft, holders }, Math.min(recordFormat, shared()), pin());
       noteRecord(encoded.generation);
       return { ...encoded, baseHolders: draft.holders };
     };

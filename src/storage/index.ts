@@ -26,7 +26,7 @@ export { LfsObjects } from "./lfs/lfs-objects.ts";
 export type { HistoryEntry, UnreadableEntry } from "./lifecycle/history.ts";
 export type { CreateOptions } from "./lifecycle/lifecycle.ts";
 export type { HeldArtifact, UsedPool } from "./purge/store-purge.ts";
-export { formatOf, newestRecordFormat } from "./records/formats.ts";
+export { describePin, type FormatPin, formatOf, newestRecordFormat } from "./records/formats.ts";
 export { type Artifact, artifactsOf, contentDigest, digestOfBytes, type Generation, type Lease, type Pack } from "./records/generation.ts";
 export { canStoreCommitGraph, generationLimits } from "./records/generation-codec.ts";
 export { type ArtifactExt, outboxPrefix, parseArtifactName, revokedTokensPrefix } from "./records/keys.ts";

@@ -43,6 +43,7 @@ export function toMemberView(self: string, records: readonly GossipRecord[], set
       httpOnLoopback: node?.httpOnLoopback,
       supportsProbe: node?.settings && true,
       ignoresProtection: node && node.recordFormat < formatOf.protection ? true : undefined,
+      pinnedFormat: node?.pinnedFormat,
       lease: node?.lease,
       conflicts: conflicts.length > 0 ? conflicts : undefined,
     };

@@ -4,6 +4,7 @@ import type { Logger, Metrics } from "../../observability/index.ts";
 import type { MemberView } from "../../routing/index.ts";
 import { parsePeerAddress } from "../peer-client.ts";
 import type { Endpoints } from "../reachability/paths.ts";
+import { FormatPins, type MemberPin } from "./format-pins.ts";
 import { type MemberViews, toMemberView, withdrawnNote } from "./member-view.ts";
 import { decodeNodeMeta, encodeNodeMeta, type NodeFacts, type NodeState } from "./node-meta.ts";
 import { type DecidedRing, firstDecided, withDefaults } from "./ring-settings.ts";
@@ -49,6 +50,8 @@ export interface MembershipOptions {
   readonly ring: DecidedRing;
   /** Default: "default". */
   readonly storageName?: string;
+  /** The pins that the node knew when it last stopped. Default: none. */
+  readonly pins?: readonly MemberPin[] | undefined;
   /** What the node announces about itself, without its state. */
   readonly facts: Omit<NodeFacts, "state" | "settings">;
 }
@@ -66,6 +69,7 @@ const maxConcurrentPushes = 16;
 
 /** This node as a gossip member: publishes the view that requests read, and announces the node's state to the others. */
 export class Membership implements AsyncDisposable {
+  readonly pins: FormatPins;
   readonly #deps: MembershipDeps;
   readonly #member: LocalMember;
   readonly #shares: ShareWarnings;
@@ -79,7 +83,8 @@ export class Membership implements AsyncDisposable {
   #load: NodeLoad = { percent: 0, weightShare: 1 };
 
   /** The node starts in the state `warming`. */
-  constructor({ ring, storageName, facts }: MembershipOptions, deps: MembershipDeps) {
+  constructor({ ring, storageName, pins = [], facts }: MembershipOptions, deps: MembershipDeps) {
+    this.pins = new FormatPins(pins, deps.clock);
     this.#deps = deps;
     this.#member = deps.member;
     this.#shares = new ShareWarnings(deps.logger);
@@ -228,6 +233,7 @@ export class Membership implements AsyncDisposable {
   #publish(): void {
     const view = toMemberView(this.#member.name, this.#member.members(), withDefaults(this.#ring));
     this.#shares.check(view);
+    this.pins.update(view);
     this.#deps.views.publish(view);
   }
 }

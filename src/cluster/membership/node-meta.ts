@@ -31,6 +31,8 @@ export interface NodeFacts {
   readonly settings?: SharedSettings | undefined;
   /** Undefined if the node takes no read lease. */
   readonly lease?: Lease | undefined;
+  /** The node's `storage.max_record_format`. One that limits nothing is not announced. */
+  readonly pinnedFormat?: number | undefined;
 }
 
 const metaCodec = messageCodec<NodeMeta, NodeMeta__Output>("gitaly_gossip.v1.NodeMeta");
@@ -49,7 +51,9 @@ function idPrefix(clusterId: string): Buffer {
 
 /** Encodes a node's metadata. Errors: `limit_exceeded` above 512 bytes. */
 export function encodeNodeMeta(facts: NodeFacts): Uint8Array {
-  const bytes = metaCodec.encode({
+  // Members of version 0.2.0 know no pins, but write nothing that an older node could not read.
+  const recordFormat = Math.min(facts.pinnedFormat ?? newestRecordFormat, newestRecordFormat);
+  const message: NodeMeta = {
     grpcAddress: facts.grpcAddress,
     grpcTls: facts.grpcTls,
     httpUrl: facts.httpUrl,
@@ -59,19 +63,23 @@ export function encodeNodeMeta(facts: NodeFacts): Uint8Array {
     ringHashVersion,
     version: facts.version,
     clusterIdPrefix: idPrefix(facts.clusterId),
-    recordFormat: newestRecordFormat,
+    recordFormat,
     warmedPercent: facts.warmedPercent ?? 0,
     loadPercent: facts.loadPercent ?? 0,
     ...(facts.httpOnLoopback && { httpOnLoopback: true }),
     ...(facts.settings && { settings: settingsMessage(facts.settings) }),
     ...(facts.lease && { leaseId: Buffer.from(facts.lease.id, "hex"), leaseTermMs: facts.lease.termMs }),
-  });
+  };
+  const bytes = metaCodec.encode(recordFormat < newestRecordFormat ? { ...message, readableFormat: newestRecordFormat } : message);
   if (bytes.length <= maxMetaBytes) return bytes;
   // No record names a lease that is not announced.
   if (facts.lease) return encodeNodeMeta({ ...facts, lease: undefined });
   // Addresses that leave no space for the settings still work; peers then treat the node like one of version 0.1.0.
   if (facts.settings) return encodeNodeMeta({ ...facts, settings: undefined });
-  throw new CodedError("limit_exceeded", "node metadata is larger than 512 bytes", { sizeBytes: bytes.length });
+  // The pin still holds; peers take the node for an older one.
+  const shortest = metaCodec.encode(message);
+  if (shortest.length <= maxMetaBytes) return shortest;
+  throw new CodedError("limit_exceeded", "node metadata is larger than 512 bytes", { sizeBytes: shortest.length });
 }
 
 function settingsMessage({ replicas, hashSeed, databaseId = "", storageName }: SharedSettings): NonNullable<NodeMeta["settings"]> {
@@ -122,6 +130,7 @@ export function decodeNodeMeta(bytes: Uint8Array): AnnouncedFacts | undefined {
   const state = states[message.state] ?? "unknown";
   if (message.state === "STATE_UNSPECIFIED" || !/^.{1,255}:\d{1,5}$/.test(message.grpcAddress) || message.clusterIdPrefix.length !== 8)
     return undefined;
+  const allowedFormat = message.recordFormat || 1;
   return {
     grpcAddress: message.grpcAddress,
     grpcTls: message.grpcTls,
@@ -132,7 +141,8 @@ export function decodeNodeMeta(bytes: Uint8Array): AnnouncedFacts | undefined {
     state,
     version: message.version,
     clusterIdPrefix: message.clusterIdPrefix,
-    recordFormat: message.recordFormat || 1,
+    recordFormat: Math.max(allowedFormat, message.readableFormat),
+    pinnedFormat: message.readableFormat > allowedFormat ? allowedFormat : undefined,
     warmedPercent: Math.min(message.warmedPercent, 100),
     loadPercent: message.loadPercent === undefined ? undefined : Math.min(message.loadPercent, 100),
     httpOnLoopback: message.httpOnLoopback || undefined,

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import * as z from "zod";
 import { readFileIfExists, writeFileAtomic } from "../../base/index.ts";
 import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
+import type { MemberPin } from "../membership/format-pins.ts";
 
 /** Enough to find the cluster again, and few enough to contact all of them at a start. */
 const maxPeers = 16;
@@ -13,6 +14,7 @@ const schema = z.object({
   gossip: z.array(z.string().max(300)).max(maxPeers),
   // Earlier versions did not write it.
   recordFormat: z.number().int().min(1).default(1),
+  pins: z.array(z.object({ node: z.string(), format: z.number().int().min(1), goneAtMs: z.number().optional() })).default([]),
 });
 
 export interface PersistedPeers {
@@ -20,6 +22,8 @@ export interface PersistedPeers {
   readonly gossip: readonly string[];
   /** The newest format of generation records that all of them read. */
   readonly recordFormat: number;
+  /** Lowest first. */
+  readonly pins: readonly MemberPin[];
 }
 
 const fileOf = (dataDir: string) => join(dataDir, "peers.json");
@@ -43,12 +47,14 @@ export function readPersistedPeers(dataDir: string, clusterId: string): Persiste
  */
 export function persistPeersTask(dataDir: string, clusterId: string, current: () => PersistedPeers, deps: TaskDeps): PeriodicTask {
   let written = readPersistedPeers(dataDir, clusterId);
+  const textOf = ({ gossip, recordFormat, pins }: PersistedPeers) => `${JSON.stringify({ clusterId, gossip, recordFormat, pins })}\n`;
   const work = () => {
-    const { gossip: live, recordFormat } = current();
+    const { gossip: live, recordFormat, pins } = current();
     const gossip = live.length > 0 ? [...live].sort().slice(0, maxPeers) : (written?.gossip ?? []);
-    if (gossip.length === 0 || (gossip.join() === written?.gossip.join() && recordFormat === written.recordFormat)) return;
-    writeFileAtomic(fileOf(dataDir), `${JSON.stringify({ clusterId, gossip, recordFormat })}\n`);
-    written = { gossip, recordFormat };
+    const next = { gossip, recordFormat, pins: pins.slice(0, maxPeers) };
+    if (gossip.length === 0 || (written && textOf(next) === textOf(written))) return;
+    writeFileAtomic(fileOf(dataDir), textOf(next));
+    written = next;
   };
   const failureLog = { message: "cannot write the list of members for a later start" };
   return new PeriodicTask({ name: "peer_list", intervalMs: writeIntervalMs, retry, work, failureLog }, deps);

@@ -59,7 +59,8 @@ export class ClusteredMode implements NodeMode {
     // 3. The store and the cache. A node that does not know the others yet assumes that they read only the oldest format.
     const events: StorageEvents = new EventEmitter();
     const recordFormat = () => this.#gossip?.recordFormat() ?? 1;
-    const stored = await openStorage(config, parts, { location, credentials, calls, catalog, recordFormat, events }, signal);
+    const clusterPin = () => this.#gossip?.membership.pins.lowest;
+    const stored = await openStorage(config, parts, { location, credentials, calls, catalog, recordFormat, clusterPin, events }, signal);
 
     // 4. Gossip. The members probe this node while it joins.
     const entering = { config, parts, advertisement, location, credentials, calls, stored };

@@ -54,6 +54,7 @@ export function clusteredPresence(config: Config, parts: NodeParts, cluster: Clu
         compactor.check,
         takeover.check,
         ...revokedTokens.checks,
+        ...membership.pins.checks,
         ...leaseChecks(leases, gossip.writableFormat()),
       ];
     },

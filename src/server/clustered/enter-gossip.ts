@@ -74,7 +74,7 @@ export interface StartedGossip {
   readonly check: MembershipCheck;
   /** The newest record format that every member reads. It allows for peers that this node has not met since its start. */
   readonly recordFormat: () => number;
-  /** The same, limited by `storage.max_record_format`. */
+  /** The same, limited by the members' pins. */
   readonly writableFormat: () => number;
 }
 
@@ -139,7 +139,7 @@ export async function startGossip(enter: EnterGossip, signal: AbortSignal): Prom
   });
   const expected = readPersistedPeers(dataDir, originId)?.recordFormat ?? (targets.length > 0 ? 1 : newestRecordFormat);
   const recordFormat = writableRecordFormat(membership, expected);
-  const writableFormat = () => Math.min(recordFormat(), config.storage.maxRecordFormat ?? newestRecordFormat);
+  const writableFormat = () => Math.min(recordFormat(), membership.pins.lowest?.format ?? newestRecordFormat);
   return { contact, membership, own, boundPort: gossip.boundPort, probes, loop, monitor, check, recordFormat, writableFormat };
 }
 
@@ -172,7 +172,17 @@ async function startMembership(
   const { grpcAddress, grpcsAddress, httpUrl } = advertisement.current;
   const { weight, zone, requireId, storageName } = config.cluster;
   const addresses = { grpcAddress: grpcsAddress ?? grpcAddress, grpcTls: grpcsAddress !== undefined, httpUrl };
-  const facts = { ...addresses, weight, zone, version: packageVersion, clusterId, httpOnLoopback: advertisement.httpOnLoopback };
+  const pinnedFormat = config.storage.maxRecordFormat;
+  const pins = readPersistedPeers(dataDir, enter.stored.originId)?.pins;
+  const facts = {
+    ...addresses,
+    pinnedFormat,
+    weight,
+    zone,
+    version: packageVersion,
+    clusterId,
+    httpOnLoopback: advertisement.httpOnLoopback,
+  };
   // What is announced later must fit as well.
   encodeNodeMeta({ ...facts, state: "warming", warmedPercent: 100, loadPercent: 100 });
   const meta = encodeNodeMeta({ ...facts, state: "warming" });
@@ -185,7 +195,7 @@ async function startMembership(
   const { ring, onInherited } = initialRing(enter, response);
   const membership = closing.use(
     "gossip",
-    new Membership({ ring, storageName, facts }, { clock, logger, metrics, views, member: gossip.member, onInherited }),
+    new Membership({ ring, storageName, pins, facts }, { clock, logger, metrics, views, member: gossip.member, onInherited }),
     disposeAsync,
   );
   const own = new NodeEndpoints({ ...gossip, name, supportsProbe: true }, advertisement, (endpoints) => {

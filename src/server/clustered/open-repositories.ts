@@ -66,8 +66,8 @@ export async function openRepositories(
   };
 
   const revokedTokens = new RevokedTokens(
-    { acceptsTokens: config.httpAccess.tokenKeys.length > 0, maxRecordFormat: config.storage.maxRecordFormat },
-    { clock, random, logger, tasks, store, recordFormat, view: () => views.current },
+    { acceptsTokens: config.httpAccess.tokenKeys.length > 0 },
+    { clock, random, logger, tasks, store, recordFormat, pin: () => membership.pins.lowest, view: () => views.current },
   );
   await revokedTokens.refresh(signal);
 

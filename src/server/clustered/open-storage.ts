@@ -27,6 +27,7 @@ import { recordsLostToStore } from "../../repository/index.ts";
 import {
   ChangeTracker,
   createRepositoryStorage,
+  type FormatPin,
   type Generation,
   ReadLeases,
   type RepositoryStorage,
@@ -51,6 +52,8 @@ export interface OpenStorageDeps {
   readonly catalog: Pick<Catalog, "placementOf">;
   /** The newest record format that every member reads. */
   readonly recordFormat: () => number;
+  /** The lowest `storage.max_record_format` of the members. */
+  readonly clusterPin: () => FormatPin | undefined;
   readonly events: StorageEvents;
 }
 
@@ -71,7 +74,7 @@ export interface OpenedStorage extends Pick<StoreIdentity, "clusterId" | "origin
  */
 export async function openStorage(config: Config, parts: NodeParts, deps: OpenStorageDeps, signal: AbortSignal): Promise<OpenedStorage> {
   const { clock, random, logger, metrics, tracer, tasks, closing, dataDir, name, status, views, openStore } = parts;
-  const { location, credentials, calls, recordFormat, events } = deps;
+  const { location, credentials, calls, recordFormat, clusterPin, events } = deps;
   const onWaiting = status.waitFor;
   onWaiting("the object store");
   const storeOptions = { servedBefore: hasClusterId(dataDir), publicEndpoint: config.objectStorage.publicUrl };
@@ -95,6 +98,7 @@ export async function openStorage(config: Config, parts: NodeParts, deps: OpenSt
       leases,
       changes,
       sharedRecordFormat: recordFormat,
+      clusterPin,
       lostRecords: (path, limited) => recordsLostToStore(path, peers(), clock, limited),
       onWritten: (generation, previous) => void events.emit("written", generation, previous),
       gathered: afterPollPhase,

@@ -132,6 +132,7 @@ function membershipTasks(config: Config, parts: NodeParts, cluster: ClusterParts
   );
   // The id changes if the database is replaced.
   const announceDatabase = () => membership.setDatabaseId(databaseLocation.kind === "none" ? noDatabase : catalog.databaseId);
+  const peers = () => ({ gossip: membership.livePeers, recordFormat: gossip.recordFormat(), pins: membership.pins.all });
   return [
     gossip.loop.task,
     monitor.task,
@@ -140,7 +141,7 @@ function membershipTasks(config: Config, parts: NodeParts, cluster: ClusterParts
     load.task,
     openHeatWatch(heat, { node: parts, catalog, meter, calls: { ...credentials, storageName } }).task,
     defaultRingTask(membership, taskDeps),
-    persistPeersTask(dataDir, stored.originId, () => ({ gossip: membership.livePeers, recordFormat: gossip.recordFormat() }), taskDeps),
+    persistPeersTask(dataDir, stored.originId, peers, taskDeps),
     new PeriodicTask({ name: "database_announcement", intervalMs: announceDatabaseMs, firstDelayMs: 0, work: announceDatabase }, taskDeps),
   ];
 }

@@ -19,7 +19,7 @@ import {
   type SymbolicRefs,
 } from "../../refs/index.ts";
 import { damageError } from "./damage-error.ts";
-import { formatOf, newestRecordFormat } from "./formats.ts";
+import { describePin, type FormatPin, formatOf, newestRecordFormat } from "./formats.ts";
 import type { Artifact, Generation, Pack, UnknownFields } from "./generation.ts";
 import { digestOfBytes } from "./generation.ts";
 import { type ArtifactExt, idByteCount, isId, parseArtifactName } from "./keys.ts";
@@ -58,16 +58,16 @@ export type GenerationDraft = Omit<Generation, "digest">;
 
 /**
  * Encodes a record, and returns the generation as every reader will decode it. `sharedFormat` is the newest format that every live node
- * reads, and `pinnedFormat` the newest that the operator allows; optional fields that need a newer one are left out.
+ * reads, and `pin` has the newest that the operator allows; optional fields that need a newer one are left out.
  * Errors: `failed_precondition` if a required field needs a newer one; `limit_exceeded`; `internal` if no reader would accept the record.
  */
 export function encodeGeneration(
   draft: GenerationDraft,
   sharedFormat: number,
-  pinnedFormat: number = newestRecordFormat,
+  pin?: FormatPin,
 ): { bytes: Uint8Array; generation: Generation } {
   const limits = generationLimits;
-  const writableFormat = Math.min(sharedFormat, pinnedFormat);
+  const writableFormat = Math.min(sharedFormat, pin?.format ?? sharedFormat);
   const {
     headChosen,
     later,
@@ -101,7 +101,7 @@ export function encodeGeneration(
   const readableFormat = Math.max(draft.format, writableFormat);
   const extensible = readableFormat >= formatOf.laterFields;
   const neededFormat = formatNeededBy(draft);
-  if (neededFormat > readableFormat) throw unsupportedFormatError(draft.path, neededFormat, pinnedFormat);
+  if (neededFormat > readableFormat) throw unsupportedFormatError(draft.path, neededFormat, pin);
   const extended = extensible && Object.keys(extension).length > 0;
   const hasChecksum = readableFormat >= formatOf.checksum;
   const encoded = codec.encode({
@@ -148,10 +148,10 @@ function formatNeededBy({ holders, sameAs, protectedBranches, symbolicRefs, expi
   return expiresAtMs > 0 || ancestors.length > 0 ? formatOf.laterFields : 1;
 }
 
-function unsupportedFormatError(relativePath: string, neededFormat: number, pinnedFormat: number): CodedError {
+function unsupportedFormatError(relativePath: string, neededFormat: number, pin: FormatPin | undefined): CodedError {
   const message =
-    neededFormat > pinnedFormat
-      ? `this needs record format ${neededFormat}, but storage.max_record_format is ${pinnedFormat}; raise or remove the key once you no longer need to roll back`
+    pin && neededFormat > pin.format
+      ? `this needs record format ${neededFormat}, but ${describePin(pin)}; raise or remove the key once you no longer need to roll back`
       : "a node of the cluster may run an older version that cannot read this; upgrade or start it first";
   return new CodedError("failed_precondition", message, { relativePath });
 }

@@ -6,6 +6,7 @@ import { git } from "../../support/git/stock-git.ts";
 import { reserveAddress, reservePort } from "../../support/network/reserved-port.ts";
 import { gitaly } from "../../support/server/gitaly-process.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
+import { whileTimePasses } from "../../support/server/step-node.ts";
 
 /** Several rounds of gossip, each of which reaches all nodes of so small a cluster. */
 const gossipMs = 1000;
@@ -92,6 +93,43 @@ test("a node whose record format is pinned refuses what needs a newer one, and n
   await client.repository.createRepository({ repository: named("a.git") });
   const fork = client.repository.createFork({ repository: named("b.git"), sourceRepository: named("a.git") });
   await expect(fork).rejects.toThrow("storage.max_record_format");
+});
+
+test("a pin holds for every member, also while its node restarts, until it is removed", async () => {
+  const pin = { GITALY_STORAGE_MAX_RECORD_FORMAT: "1" };
+  const seed = await start("seed");
+  const join = { "join-addr": `http://${seed.server.info.grpc}` };
+  let forks = 0;
+  const fork = async ({ server }: ServerNode) => {
+    await using client = new GitalyClient({ addresses: `http://${server.info.grpc}` });
+    const here = { metadata: { "gitaly-redirect-hops": "2" } };
+    const sourceRepository = { storageName: "default", relativePath: `source${++forks}.git` };
+    const repository = { ...sourceRepository, relativePath: `fork${forks}.git` };
+    await client.repository.createRepository({ repository: sourceRepository }, here);
+    await client.repository.createFork({ repository, sourceRepository }, here);
+  };
+  const status = async ({ server }: ServerNode) => {
+    await using client = new GitalyClient({ addresses: `http://${server.info.grpc}` });
+    return (await client.cluster.status({})).checks.find(({ name }) => name === "record_format")?.message;
+  };
+  const refusal = "storage.max_record_format is 1 on node pinned";
+  let pinned = await start("pinned", join, pin);
+  let other = await start("other", join);
+  await seed.advance(2 * gossipMs);
+  await expect(fork(seed)).rejects.toThrow(refusal);
+  expect([await status(seed), (await viewOf(seed)).notes]).toEqual([refusal, ["", "pins record format 1", ""]]);
+
+  await whileTimePasses([clock], pinned.server.drain());
+  await whileTimePasses([clock], other.server.drain());
+  other = await start("other", join);
+  await seed.advance(gossipMs);
+  for (const node of [seed, other]) await expect(fork(node)).rejects.toThrow(refusal);
+  expect(await status(other)).toContain("which is gone");
+
+  pinned = await start("pinned", join);
+  await seed.advance(gossipMs);
+  for (const node of [seed, other, pinned]) await fork(node);
+  expect(await status(seed)).toBeUndefined();
 });
 
 const named = { GITALY_CLUSTER_STORAGE_NAME: "gossip" };

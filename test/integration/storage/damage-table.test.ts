@@ -200,7 +200,7 @@ describe.each(damages)("other keys: %s", (how) => {
   test("a revocation holds on a node that has read it, and on a new node unless it was deleted", async () => {
     const store = new MemoryObjectStore();
     const deps = { store, clock: systemClock, logger: silentLogger, view: expect.unreachable, recordFormat: () => formatOf.protection };
-    const start = () => new RevokedTokens({ acceptsTokens: true, maxRecordFormat: undefined }, { ...deps, random: noJitter });
+    const start = () => new RevokedTokens({ acceptsTokens: true }, { ...deps, random: noJitter });
     const [warm, cold, digest] = [start(), start(), "a".repeat(64)];
     await warm.add(digest, Date.UTC(2100, 0), neverAborted);
     await damage(store, (await keysOf(store))[0] as string, how);

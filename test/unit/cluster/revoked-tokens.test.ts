@@ -4,6 +4,7 @@ import { RevokedTokens } from "../../../src/cluster/index.ts";
 import { checkEnforced } from "../../../src/grpc/services/cluster/check-enforced.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import type { MemberInfo } from "../../../src/routing/index.ts";
+import type { FormatPin } from "../../../src/storage/index.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
 import { simRandom } from "../../support/base/sim-random.ts";
 import { memberInfo, memberView } from "../../support/cluster/member-view.ts";
@@ -14,7 +15,7 @@ const digest = (digit: string) => digit.repeat(64);
 
 function scene() {
   const clock = new SimClock();
-  const state = { isDown: false, recordFormat: 6, members: [] as MemberInfo[] };
+  const state = { isDown: false, recordFormat: 6, members: [] as MemberInfo[], pin: undefined as FormatPin | undefined };
   const intercept = () => {
     if (state.isDown) throw new CodedError("store_unavailable", "the store is down");
     return undefined;
@@ -23,8 +24,16 @@ function scene() {
   const view = () => memberView("n1", state.members, []);
   const node = (options = {}, nodeClock = clock) =>
     new RevokedTokens(
-      { acceptsTokens: true, maxRecordFormat: undefined, ...options },
-      { store, clock: nodeClock, random: simRandom(1), logger: silentLogger, view, recordFormat: () => state.recordFormat },
+      { acceptsTokens: true, ...options },
+      {
+        store,
+        clock: nodeClock,
+        random: simRandom(1),
+        logger: silentLogger,
+        view,
+        recordFormat: () => state.recordFormat,
+        pin: () => state.pin,
+      },
     );
   return { clock, state, store, node, tomorrow: clock.now() + dayMs };
 }
@@ -89,7 +98,9 @@ test("the list is bounded", async () => {
 
 test("nothing is revoked while an older node may run or a rollback is open", async () => {
   const { state, store, node, tomorrow } = scene();
-  await expect(node({ maxRecordFormat: 4 }).add(digest("a"), tomorrow, neverAborted)).rejects.toThrow("storage.max_record_format is 4");
+  state.pin = { node: "n2", format: 4 };
+  await expect(node().add(digest("a"), tomorrow, neverAborted)).rejects.toThrow("storage.max_record_format is 4 on node n2");
+  state.pin = undefined;
   state.recordFormat = 5;
   await expect(node().add(digest("a"), tomorrow, neverAborted)).rejects.toThrow("older version");
   expect([node().areEnforced, store.objects.size]).toEqual([false, 0]);

@@ -60,3 +60,17 @@ test("push/pull state carries the whole cluster id", () => {
   expect(clusterIdCodec.clusterIdOfUserState(clusterIdCodec.encodeUserState(clusterId))).toBe(clusterId);
   expect(clusterIdCodec.clusterIdOfUserState(new Uint8Array())).toBe("");
 });
+
+test("a pin limits members that know no pins, and does not make its node look old", () => {
+  const bytes = encodeNodeMeta({ ...facts, pinnedFormat: 4 });
+  expect(messageCodec<NodeMeta, NodeMeta__Output>("gitaly_gossip.v1.NodeMeta").decode(bytes).recordFormat).toBe(4);
+  expect(decodeNodeMeta(bytes)).toMatchObject({ recordFormat: 8, pinnedFormat: 4 });
+  expect(encodeNodeMeta({ ...facts, pinnedFormat: 1000 })).toEqual(encodeNodeMeta(facts));
+});
+
+test("a pin holds even if the addresses leave no space for it", () => {
+  const long = { ...facts, zone: "z".repeat(200) };
+  const full = { ...facts, zone: "z".repeat(200 + 512 - encodeNodeMeta(long).length) };
+  expect(encodeNodeMeta(full)).toHaveLength(512);
+  expect(decodeNodeMeta(encodeNodeMeta({ ...full, pinnedFormat: 4 }))).toMatchObject({ recordFormat: 4 });
+});

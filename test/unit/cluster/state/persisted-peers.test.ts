@@ -23,9 +23,11 @@ afterEach(() => {
 test("the file lists at most sixteen live members of one cluster, and keeps the last ones when this node is alone", async () => {
   let live: string[] = Array.from({ length: 20 }, (_, i) => `10.0.0.${i}:7946`);
   let recordFormat = 2;
-  const loop = persistPeersTask(dir, "c1", () => ({ gossip: live, recordFormat }), { clock, random: noJitter, logger: silentLogger }).run(
-    stop.signal,
-  );
+  const loop = persistPeersTask(dir, "c1", () => ({ gossip: live, recordFormat, pins: [] }), {
+    clock,
+    random: noJitter,
+    logger: silentLogger,
+  }).run(stop.signal);
   await clock.advance(1000);
   expect(readPersistedPeers(dir, "c1")).toMatchObject({ gossip: { length: 16 } });
   expect(readPersistedPeers(dir, "c2")).toBeUndefined();
@@ -46,7 +48,9 @@ test("a failed write is logged once, and retried with backoff", async () => {
   let live = ["a:1"];
   mkdirSync(join(dir, "peers.json"));
   const logger = { ...silentLogger, warn: (message: string) => void warnings.push(message) };
-  const loop = persistPeersTask(dir, "c1", () => ({ gossip: live, recordFormat: 3 }), { clock, random: noJitter, logger }).run(stop.signal);
+  const loop = persistPeersTask(dir, "c1", () => ({ gossip: live, recordFormat: 3, pins: [] }), { clock, random: noJitter, logger }).run(
+    stop.signal,
+  );
   await clock.advance(3000);
   expect(warnings).toHaveLength(1);
   rmdirSync(join(dir, "peers.json"));
@@ -58,9 +62,11 @@ test("a failed write is logged once, and retried with backoff", async () => {
 });
 
 test("a node that never knew another member writes no file", async () => {
-  const loop = persistPeersTask(dir, "c1", () => ({ gossip: [], recordFormat: 3 }), { clock, random: noJitter, logger: silentLogger }).run(
-    stop.signal,
-  );
+  const loop = persistPeersTask(dir, "c1", () => ({ gossip: [], recordFormat: 3, pins: [] }), {
+    clock,
+    random: noJitter,
+    logger: silentLogger,
+  }).run(stop.signal);
   await clock.advance(10_000);
   expect(existsSync(join(dir, "peers.json"))).toBe(false);
   stop.abort();

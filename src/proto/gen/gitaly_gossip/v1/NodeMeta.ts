@@ -56,6 +56,7 @@ export interface NodeMeta {
   'loadPercent'?: (number);
   'settings'?: (_gitaly_gossip_v1_NodeMeta_Settings | null);
   'httpOnLoopback'?: (boolean);
+  'readableFormat'?: (number);
   'leaseId'?: (Buffer | Uint8Array | string);
   'leaseTermMs'?: (number);
   '_loadPercent'?: "loadPercent";
@@ -76,6 +77,7 @@ export interface NodeMeta__Output {
   'loadPercent'?: (number);
   'settings': (_gitaly_gossip_v1_NodeMeta_Settings__Output | null);
   'httpOnLoopback': (boolean);
+  'readableFormat': (number);
   'leaseId': (Buffer);
   'leaseTermMs': (number);
   '_loadPercent'?: "loadPercent";
