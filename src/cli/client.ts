@@ -38,6 +38,7 @@ export interface CliClient extends AsyncDisposable {
     | "setExpiry"
     | "setPlacement"
     | "restoreRepository"
+    | "restoreGeneration"
     | "checkRepository"
     | "collectGarbage"
     | "purgeObjects"

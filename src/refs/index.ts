@@ -39,7 +39,7 @@ export {
   type SymbolicRefs,
 } from "./ref-table.ts";
 export type { CommittedEntry, RefResult, RefUpdate } from "./ref-update.ts";
-export { checkRevision, resolveRevision } from "./revision.ts";
+export { checkRevision, refPrefixes, resolveRevision } from "./revision.ts";
 export { mayPointAt, planSymbolicRef } from "./symbolic-ref-plan.ts";
 export { checkSameTargets, followSymbolicRefs, maxSymbolicRefs, noSymbolicRefs, resolveSymbolicRefs } from "./symbolic-refs.ts";
 export { updatesBetween } from "./updates-between.ts";

@@ -126,16 +126,20 @@ export class RefStack<Newest extends SortedRefs = PackedRefTable> implements Ref
 
   /** The first `limit` refs that differ from `before`, in order. Reads only the tables that the two stacks do not share. */
   *changesSince(before: RefStack, limit: number): Steps<RefChange[]> {
+    const changes: RefChange[] = [];
+    if (limit > 0) yield* this.visitChangesSince(before, (change) => changes.push(change) < limit);
+    return changes;
+  }
+
+  /** Like `changesSince`, for any number of refs. Stops when `visit` returns false. */
+  *visitChangesSince(before: RefStack, visit: (change: RefChange) => boolean): Steps<void> {
     const differing = this.tables.findIndex((table, at) => table !== before.tables[at]);
     const shared = differing === -1 ? this.tables.length : differing;
-    const changes: RefChange[] = [];
     for (const { name } of mergedEntries([...before.tables.slice(shared), ...this.tables.slice(shared)], "", "")) {
-      if (changes.length === limit) break;
       const [old, now] = [before.get(name), this.get(name)];
-      if (old?.oid !== now?.oid) changes.push({ name, before: old, after: now });
+      if (old?.oid !== now?.oid && !visit({ name, before: old, after: now })) return;
       yield 2 * workOf(name);
     }
-    return changes;
   }
 
   async #countAnew(): Promise<number> {

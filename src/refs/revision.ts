@@ -7,7 +7,7 @@ const maxBytes = 4096;
 const suffixPattern = /^(?:\^[0-9]{0,6}|~[0-9]{0,6}|\^\{(?:commit|tree|blob|tag|object)?\})+$/;
 
 /** The prefixes with which git tries a short ref name, in this order. */
-const refPrefixes = ["", "refs/", "refs/tags/", "refs/heads/", "refs/remotes/"] as const;
+export const refPrefixes = ["", "refs/", "refs/tags/", "refs/heads/", "refs/remotes/"] as const;
 
 /**
  * Refuses revisions that git could take for an option, or that name more than one object. Errors: `invalid_argument`.

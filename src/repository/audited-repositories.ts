@@ -146,13 +146,18 @@ export class AuditedRepositories implements Repositories {
       storedPaths: (signal) => generations.storedPaths(signal),
       idOf: (name, signal) => generations.idOf(name, signal),
       history: (name, from, limit, signal) => generations.history(name, from, limit, signal),
+      open: (name, generation, signal) => generations.open(name, generation, signal),
       check: (name, options, signal, caller) => {
         const check = () => generations.check(name, options, signal);
         return options.repair ? this.#change({ name, caller }, check, signal) : check();
       },
       checkCopies: (name, request, signal) => generations.checkCopies(name, request, signal),
-      restore: (name, generation, signal, caller) =>
-        this.#change({ name, caller, details: { generation } }, () => generations.restore(name, generation, signal), signal),
+      restore: (name, choice, signal, caller) => {
+        const { generation, names, isDryRun } = choice;
+        const restore = () => generations.restore(name, choice, signal);
+        const details = { generation, ...(names && { refs: displayText(names.join(" ").slice(0, 4096)) }) };
+        return isDryRun ? restore() : this.#change({ name, caller, details }, restore, signal);
+      },
       collect: (name, options, signal, caller) => this.#change({ name, caller }, () => generations.collect(name, options, signal), signal),
       purge: (name, request, signal, caller) => this.#change({ name, caller }, () => generations.purge(name, request, signal), signal),
       purgeCache: (relativePath, signal) => generations.purgeCache(relativePath, signal),

@@ -1,4 +1,6 @@
 import type { ByteString, Caller, Placement, RepositoryName } from "../base/index.ts";
+import type { RestorePlan } from "../storage/index.ts";
+import type { RepositoryVersion } from "./repository-version.ts";
 
 /** A ref that a change moved. Undefined ids mean that the ref did not exist. */
 interface MovedRef {
@@ -20,6 +22,22 @@ export interface RepositoryChange {
   readonly writtenAtMs: number;
   /** At most 100. Undefined if the refs of that time were collected, so that the generation cannot be restored either. */
   readonly refs: readonly MovedRef[] | undefined;
+}
+
+/** What to restore, and how. */
+export interface RestoreChoice {
+  readonly generation: number;
+  /** The only refs to restore, by full or short names. Default: all refs and HEAD. */
+  readonly names?: readonly ByteString[] | undefined;
+  readonly isDryRun?: boolean;
+  /** The digest of a dry run's plan. The restore then changes exactly that, or nothing. */
+  readonly confirmed?: string | undefined;
+}
+
+export interface RestoreResult {
+  /** The new generation; 0 after a dry run. */
+  readonly generation: number;
+  readonly plan: RestorePlan;
 }
 
 /** What to change about where a repository is served. */
@@ -90,12 +108,16 @@ export interface Generations {
   /** The changes of a repository, newest first, also of a removed one. Errors: `repository_not_found`. */
   history(name: RepositoryName, from: number | undefined, limit: number, signal: AbortSignal): Promise<readonly RepositoryChange[]>;
 
+  /** An earlier version. Reading its objects may download them, and fails if they were collected. Errors: those of `restore`. */
+  open(name: RepositoryName, generation: number, signal: AbortSignal): Promise<RepositoryVersion>;
+
   /**
-   * Gives the repository the refs and HEAD of an earlier generation, in a new one, whose number it returns. Recreates the repository if it
-   * was removed. Errors: `repository_not_found`; `not_found` if there is no such generation, or if it is no longer retained;
-   * `failed_precondition` if another repository has replaced it that cannot hold its content.
+   * Gives the repository the refs of an earlier generation, in a new one. Recreates the repository if it was removed. Errors:
+   * `repository_not_found`; `not_found` if there is no such generation or ref, or if it is no longer retained; `failed_precondition` if
+   * another repository has replaced it that cannot hold its content, or if the other refs cannot stay; `conflict` if the confirmed plan is
+   * outdated.
    */
-  restore(name: RepositoryName, generation: number, signal: AbortSignal, caller?: Caller): Promise<number>;
+  restore(name: RepositoryName, choice: RestoreChoice, signal: AbortSignal, caller?: Caller): Promise<RestoreResult>;
 
   /**
    * Checks the chain of generations, what the store has of the newest one, this node's copy, and every object and reference. With `content`,

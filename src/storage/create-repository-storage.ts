@@ -45,7 +45,8 @@ import {
   settingsChange,
 } from "./lifecycle/lifecycle.ts";
 import { removePastDamage } from "./lifecycle/remove-past-damage.ts";
-import { type RestoreRequest, restoreRepository } from "./lifecycle/restore.ts";
+import { type Restored, type RestoreRequest, restoreRepository } from "./lifecycle/restore.ts";
+import { previewRestore, type RestorePlan, type RestoreTarget } from "./lifecycle/restore-plan.ts";
 import type { StorePurge } from "./purge/store-purge.ts";
 import { createStorePurge } from "./purge/store-purge.ts";
 import type { LostRecordsDeps } from "./records/damage-error.ts";
@@ -321,11 +322,17 @@ class StoreRepositoryStorage implements AsyncDisposable {
   }
 
   /**
-   * Restores the refs and HEAD of an earlier generation, in a new generation. Recreates the repository if it was removed. Errors:
-   * `artifact_missing` if the earlier generation was collected; `store_refuses_writes`, `outcome_unknown`.
+   * Restores the refs and HEAD of an earlier generation, or some refs, in a new generation. Recreates the repository if it was removed.
+   * Errors: those of `restoreRepository`; `store_refuses_writes`, `outcome_unknown`.
    */
-  restore(request: RestoreRequest, signal: AbortSignal): Promise<Generation> {
+  restore(request: RestoreRequest, signal: AbortSignal): Promise<Restored> {
     return this.#write(request.path, signal, (linked) => restoreRepository(request, this.#options, this.#deps, linked));
+  }
+
+  /** What `restore` would change now. Errors: those of `restore`. */
+  async previewRestore(target: RestoreTarget, signal: AbortSignal): Promise<RestorePlan> {
+    checkRelativePath(target.path);
+    return await previewRestore(target, this.#deps, signal);
   }
 
   /** The generations of a path, newest first, also of removed repositories. Errors: `corrupt` if one of them is damaged or lost. */

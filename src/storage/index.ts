@@ -25,6 +25,7 @@ export { attachmentKey, lfsLocksPrefix, lfsObjectKey, lfsUploadsPrefix } from ".
 export { LfsObjects } from "./lfs/lfs-objects.ts";
 export type { HistoryEntry, UnreadableEntry } from "./lifecycle/history.ts";
 export type { CreateOptions } from "./lifecycle/lifecycle.ts";
+export type { RestorePlan } from "./lifecycle/restore-plan.ts";
 export type { HeldArtifact, UsedPool } from "./purge/store-purge.ts";
 export { describePin, type FormatPin, formatOf, newestRecordFormat } from "./records/formats.ts";
 export { type Artifact, artifactsOf, contentDigest, digestOfBytes, type Generation, type Lease, type Pack } from "./records/generation.ts";

@@ -205,6 +205,8 @@ const calls: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
   },
   "gitaly_gossip.v1.ClusterService/RestoreRepository": (scene) =>
     onlyWithGenerations(scene, scene.client.cluster.restoreRepository({ repository, generation: 3 }), { generation: expect.any(String) }),
+  "gitaly_gossip.v1.ClusterService/RestoreGeneration": (scene) =>
+    onlyWithGenerations(scene, scene.client.cluster.restoreGeneration({ repository, generation: 3, dryRun: true }), { generation: "0" }),
   "gitaly_gossip.v1.ClusterService/CheckRepository": (scene) =>
     onlyWithGenerations(scene, scene.client.cluster.checkRepository({ repository, content: true }), { problems: [] }),
   "gitaly_gossip.v1.ClusterService/CheckCopies": (scene) =>

@@ -75,9 +75,16 @@ export function addRepoCommand(parent: Command, submit: Submit): void {
     .option("--expires <time>", expiresHelp)
     .action((source: string, path: string, options: ForkOptions) => submit((context) => runRepoFork(source, path, options, context)));
   addRepoOptions(repo.command("restore"))
-    .description("Restore all refs and HEAD of an earlier generation, even of a removed repository")
+    .description("Restore the refs of an earlier generation, even of a removed repository, and list what changes")
     .argument("<repo>", repoHelp)
     .requiredOption("--generation <number>", "generation to restore; see gitaly repo history")
+    .option(
+      "--ref <name>",
+      "restore only this ref, or delete it if that generation lacks it; repeatable (default: all refs and HEAD)",
+      collect,
+    )
+    .option("--dry-run", "only list what would change")
+    .option("--yes", "do not ask on a terminal before a ref is deleted or rewound")
     .action((path: string, options: RestoreOptions) => submit((context) => runRepoRestore(path, options, context)));
   addRepoOptions(repo.command("fsck"))
     .description("Verify a repository in the store and on the node, and replace corrupt cached files")

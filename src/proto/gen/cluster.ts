@@ -65,6 +65,9 @@ import type { RecallLeaseResponse as _gitaly_gossip_v1_RecallLeaseResponse, Reca
 import type { RemoveUnchangedRepositoryRequest as _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, RemoveUnchangedRepositoryRequest__Output as _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output } from './gitaly_gossip/v1/RemoveUnchangedRepositoryRequest.ts';
 import type { RemoveUnchangedRepositoryResponse as _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse, RemoveUnchangedRepositoryResponse__Output as _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output } from './gitaly_gossip/v1/RemoveUnchangedRepositoryResponse.ts';
 import type { RepositoryInfo as _gitaly_gossip_v1_RepositoryInfo, RepositoryInfo__Output as _gitaly_gossip_v1_RepositoryInfo__Output } from './gitaly_gossip/v1/RepositoryInfo.ts';
+import type { RestoreGenerationRequest as _gitaly_gossip_v1_RestoreGenerationRequest, RestoreGenerationRequest__Output as _gitaly_gossip_v1_RestoreGenerationRequest__Output } from './gitaly_gossip/v1/RestoreGenerationRequest.ts';
+import type { RestoreGenerationResponse as _gitaly_gossip_v1_RestoreGenerationResponse, RestoreGenerationResponse__Output as _gitaly_gossip_v1_RestoreGenerationResponse__Output } from './gitaly_gossip/v1/RestoreGenerationResponse.ts';
+import type { RestorePreview as _gitaly_gossip_v1_RestorePreview, RestorePreview__Output as _gitaly_gossip_v1_RestorePreview__Output } from './gitaly_gossip/v1/RestorePreview.ts';
 import type { RestoreRepositoryRequest as _gitaly_gossip_v1_RestoreRepositoryRequest, RestoreRepositoryRequest__Output as _gitaly_gossip_v1_RestoreRepositoryRequest__Output } from './gitaly_gossip/v1/RestoreRepositoryRequest.ts';
 import type { RestoreRepositoryResponse as _gitaly_gossip_v1_RestoreRepositoryResponse, RestoreRepositoryResponse__Output as _gitaly_gossip_v1_RestoreRepositoryResponse__Output } from './gitaly_gossip/v1/RestoreRepositoryResponse.ts';
 import type { RevokeRepositoryTokenRequest as _gitaly_gossip_v1_RevokeRepositoryTokenRequest, RevokeRepositoryTokenRequest__Output as _gitaly_gossip_v1_RevokeRepositoryTokenRequest__Output } from './gitaly_gossip/v1/RevokeRepositoryTokenRequest.ts';
@@ -190,9 +193,13 @@ export interface ProtoGrpcType {
       PushPullState: MessageTypeDefinition<_gitaly_gossip_v1_PushPullState, _gitaly_gossip_v1_PushPullState__Output>
       RecallLeaseRequest: MessageTypeDefinition<_gitaly_gossip_v1_RecallLeaseRequest, _gitaly_gossip_v1_RecallLeaseRequest__Output>
       RecallLeaseResponse: MessageTypeDefinition<_gitaly_gossip_v1_RecallLeaseResponse, _gitaly_gossip_v1_RecallLeaseResponse__Output>
+      RefMove: EnumTypeDefinition
       RemoveUnchangedRepositoryRequest: MessageTypeDefinition<_gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output>
       RemoveUnchangedRepositoryResponse: MessageTypeDefinition<_gitaly_gossip_v1_RemoveUnchangedRepositoryResponse, _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>
       RepositoryInfo: MessageTypeDefinition<_gitaly_gossip_v1_RepositoryInfo, _gitaly_gossip_v1_RepositoryInfo__Output>
+      RestoreGenerationRequest: MessageTypeDefinition<_gitaly_gossip_v1_RestoreGenerationRequest, _gitaly_gossip_v1_RestoreGenerationRequest__Output>
+      RestoreGenerationResponse: MessageTypeDefinition<_gitaly_gossip_v1_RestoreGenerationResponse, _gitaly_gossip_v1_RestoreGenerationResponse__Output>
+      RestorePreview: MessageTypeDefinition<_gitaly_gossip_v1_RestorePreview, _gitaly_gossip_v1_RestorePreview__Output>
       RestoreRepositoryRequest: MessageTypeDefinition<_gitaly_gossip_v1_RestoreRepositoryRequest, _gitaly_gossip_v1_RestoreRepositoryRequest__Output>
       RestoreRepositoryResponse: MessageTypeDefinition<_gitaly_gossip_v1_RestoreRepositoryResponse, _gitaly_gossip_v1_RestoreRepositoryResponse__Output>
       RevokeRepositoryTokenRequest: MessageTypeDefinition<_gitaly_gossip_v1_RevokeRepositoryTokenRequest, _gitaly_gossip_v1_RevokeRepositoryTokenRequest__Output>

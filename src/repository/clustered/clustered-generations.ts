@@ -21,16 +21,20 @@ import type {
   PurgeRequest,
   PurgeResult,
   RepositoryChange,
+  RestoreChoice,
+  RestoreResult,
 } from "../generations.ts";
+import type { RepositoryVersion } from "../repository-version.ts";
 import { generationSizeBytes } from "./catalog-entry.ts";
 import { purgeCache } from "./purge/purge-cache.ts";
 import { type PurgeDeps, purgeRepository } from "./purge/purge-repository.ts";
+import { ClusteredVersion, type ClusteredVersionDeps } from "./read/clustered-version.ts";
 import { type CheckRepositoryDeps, checkRepository } from "./repair/check-repository.ts";
 import { checkLocalCopies } from "./repair/local-copies.ts";
 import { ScratchDirs } from "./scratch-dirs.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 
-export interface ClusteredGenerationsDeps extends PurgeDeps, CheckRepositoryDeps, SharedCatalogDeps {
+export interface ClusteredGenerationsDeps extends PurgeDeps, CheckRepositoryDeps, SharedCatalogDeps, ClusteredVersionDeps {
   readonly storage: RepositoryStorage;
   /** Called after each change, to update the catalog. */
   readonly onChanged: (generation: Generation) => void;
@@ -67,22 +71,15 @@ export class ClusteredGenerations implements Generations {
     return entries.map(changeOf);
   }
 
-  async restore({ relativePath: path }: RepositoryName, n: number, signal: AbortSignal): Promise<number> {
+  async open({ relativePath }: RepositoryName, n: number, signal: AbortSignal): Promise<RepositoryVersion> {
+    const generation = await this.#liveGeneration(relativePath, n, signal);
+    return new ClusteredVersion(await this.#deps.cache.acquireGeneration(generation, signal), this.#deps);
+  }
+
+  async restore({ relativePath: path }: RepositoryName, choice: RestoreChoice, signal: AbortSignal): Promise<RestoreResult> {
     const { storage, cache } = this.#deps;
-    const [found] = await storage.historyPastDamage(path, { from: n, limit: 1 }, signal);
-    if (!found) throw notFound(path);
-    if ("unreadable" in found && found.unreadable === n) {
-      throw new CodedError("corrupt", "the record of that generation is damaged or lost; choose another one from gitaly repo history", {
-        relativePath: path,
-        generation: n,
-      });
-    }
-    if ("unreadable" in found || found.generation.n !== n)
-      throw new CodedError("not_found", "the repository has no such generation", { relativePath: path, generation: n });
-    const earlier = found.generation;
-    if (earlier.state === "deleted") {
-      throw new CodedError("invalid_argument", "the repository was removed in that generation; choose an earlier one", { generation: n });
-    }
+    const { generation: n, names, confirmed } = choice;
+    const earlier = await this.#liveGeneration(path, n, signal);
     // After a lost race there is more than one.
     await using scratch = new ScratchDirs(cache);
     const copies = async (packs: readonly Pack[], limited: AbortSignal) => {
@@ -90,9 +87,10 @@ export class ClusteredGenerations implements Generations {
       return await this.#download(earlier, packs, dir, limited).catch(withRestoreRemedy);
     };
     try {
-      const restored = await storage.restore({ path, earlier, copies }, signal);
-      this.#deps.onChanged(restored);
-      return restored.n;
+      if (choice.isDryRun) return { generation: 0, plan: await storage.previewRestore({ path, earlier, names }, signal) };
+      const { generation, plan } = await storage.restore({ path, earlier, names, confirmed, copies }, signal);
+      this.#deps.onChanged(generation);
+      return { generation: generation.n, plan };
     } catch (error) {
       if (CodedError.is(error, "artifact_missing")) throw notRetained(earlier, error);
       return locateDamage(error);
@@ -135,6 +133,24 @@ export class ClusteredGenerations implements Generations {
     checkSharedCatalog(this.#deps);
     const settings = { ...(replicas !== undefined && { replicas }), ...(zone && { placement: zoneText(zone) }) };
     this.#deps.onChanged(await this.#deps.storage.changeSettings(relativePath, settings, signal));
+  }
+
+  async #liveGeneration(path: string, n: number, signal: AbortSignal): Promise<Generation> {
+    const [found] = await this.#deps.storage.historyPastDamage(path, { from: n, limit: 1 }, signal);
+    if (!found) throw notFound(path);
+    if ("unreadable" in found && found.unreadable === n) {
+      throw new CodedError("corrupt", "the record of that generation is damaged or lost; choose another one from gitaly repo history", {
+        relativePath: path,
+        generation: n,
+      });
+    }
+    if ("unreadable" in found || found.generation.n !== n)
+      throw new CodedError("not_found", "the repository has no such generation", { relativePath: path, generation: n });
+    const earlier = found.generation;
+    if (earlier.state === "deleted") {
+      throw new CodedError("invalid_argument", "the repository was removed in that generation; choose an earlier one", { generation: n });
+    }
+    return earlier;
   }
 
   async #download(generation: Generation, packs: readonly Pack[], dir: string, signal: AbortSignal): Promise<LocalPack[]> {

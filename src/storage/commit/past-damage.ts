@@ -12,6 +12,8 @@ export interface Base {
   readonly generation: Generation | undefined;
   /** If true, the newest record is damaged, and `generation` only stands in for it: it names no artifacts and must not be served. */
   readonly isStandIn: boolean;
+  /** The record from which a stand-in was made. */
+  readonly lastReadable?: Generation;
 }
 
 /**
@@ -40,7 +42,7 @@ export async function basePastDamage(
     // The damaged record may be a removal. An incarnation with a tombstone must not continue, since collectors delete its files.
     const hasEnded = await findMarker(deps.store, tombstonesPrefix(last.poolId), last.repoId, signal);
     const generation = standIn(hasEnded ? { ...last, state: "deleted" } : last, n, slot.digest);
-    return { generation: deps.leases.withPossibleHolders(generation), isStandIn: true };
+    return { generation: deps.leases.withPossibleHolders(generation), isStandIn: true, lastReadable: last };
   }
 }
 

@@ -28,9 +28,13 @@ export interface BeginRequest {
   readonly poolId?: string;
   /**
    * The first generation's content. Uploads go to `scope`. Called after the pool's marker was written, so that no collector removes what
-   * the content references; called again, with another scope, after a lost race.
+   * the content references; called again, with another scope, after a lost race. `before` is the removal that it follows, if any.
    */
-  readonly content: (scope: UploadScope, signal: AbortSignal) => Promise<Pick<Content, "head" | "headChosen"> & Partial<Content>>;
+  readonly content: (
+    scope: UploadScope,
+    signal: AbortSignal,
+    before: Generation | undefined,
+  ) => Promise<Pick<Content, "head" | "headChosen"> & Partial<Content>>;
 }
 
 /**
@@ -49,7 +53,7 @@ export async function beginIncarnation(
     const n = (before?.n ?? 0) + 1;
     const scope = newScope(request.poolId, deps.random);
     await using marker = await holdMarker({ ...scope, n, encodedPath: encodeRepositoryPath(path) }, request, deps, signal);
-    const content = await request.content(scope, signal);
+    const content = await request.content(scope, signal, before);
     const transaction = newTransaction({ kind, actor, ...(outbox && { outbox }) }, options, deps);
     const incarnation = { path, n, parentDigest: before?.digest ?? "", ...scope, objectFormat: request.objectFormat };
     const record = deps.encode({ ...firstGeneration(incarnation, transaction), ...content });

@@ -1,125 +1,133 @@
 import { allOrAbort, CodedError, randomHex } from "../../base/index.ts";
 import { readStoreTime } from "../../objectstore/index.ts";
-import type { LocalPack, RefStack } from "../../refs/index.ts";
+import type { LocalPack } from "../../refs/index.ts";
 import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
 import { firstMissingArtifact, hasDamageSince } from "../artifacts/check-artifact.ts";
-import { storeRefs } from "../artifacts/store-refs.ts";
-import type { ChangeDeps } from "../commit/change-repository.ts";
-import { changeRepository } from "../commit/change-repository.ts";
-import { basePastDamage } from "../commit/past-damage.ts";
+import { type StoredRefs, storeRefs } from "../artifacts/store-refs.ts";
+import { type ChangeDeps, changeRepository } from "../commit/change-repository.ts";
 import { LfsObjects } from "../lfs/lfs-objects.ts";
-import { damageError, ifDamaged } from "../records/damage-error.ts";
-import { formatOf } from "../records/formats.ts";
-import type { Generation, Pack } from "../records/generation.ts";
-import { artifactNames } from "../records/generation.ts";
+import { contentDigest, type Generation, type Pack } from "../records/generation.ts";
 import { generationLimits } from "../records/generation-codec.ts";
 import { lastOfIncarnation } from "../records/incarnation-span.ts";
 import { idByteCount } from "../records/keys.ts";
 import { readRetained } from "../records/retained-names.ts";
-import { needsUpgrade } from "../records/successor.ts";
+import type { Content } from "../records/successor.ts";
 import { beginIncarnation } from "./begin-incarnation.ts";
 import type { ForkOptions } from "./fork.ts";
+import { keptSettings } from "./kept-settings.ts";
+import type { RefState } from "./ref-differences.ts";
 import { removePastDamage } from "./remove-past-damage.ts";
+import { HeldStacks, missingPacks, prepareRestore, type RestorePlan, type RestoreStep, type RestoreTarget } from "./restore-plan.ts";
 
 export interface RestoreOptions extends ForkOptions {
   /** How long a removed repository can be restored, in milliseconds. */
   readonly keepMs: number;
 }
 
-export interface RestoreRequest {
-  readonly path: string;
-  /** The earlier generation, of this or of a removed repository at the path. */
-  readonly earlier: Generation;
+export interface RestoreRequest extends RestoreTarget {
   readonly actor?: string;
   /** Returns local copies of packs of the earlier generation. */
   readonly copies: (packs: readonly Pack[], signal: AbortSignal) => Promise<readonly LocalPack[]>;
+  /** The digest of a preview. The restore then changes exactly what that listed, or nothing. */
+  readonly confirmed?: string | undefined;
 }
 
+export interface Restored {
+  readonly generation: Generation;
+  /** What the commit changed. */
+  readonly plan: RestorePlan;
+}
+
+const kind = "restore";
+
 /**
- * Restores the refs and HEAD of an earlier generation, in a new generation. Newer objects stay until they are pruned. If the repository was
- * removed, recreates it. If the newest record is damaged or references lost or damaged files, keeps only copies of the earlier generation's
- * packs. Errors: `artifact_missing` if the earlier generation's artifacts were collected; `failed_precondition` if the path now has another
- * repository that cannot hold its content.
+ * Restores the refs and HEAD of an earlier generation, or the named refs, in a new generation. Newer objects stay until they are pruned. If
+ * the repository was removed, recreates it. If the newest record is damaged or references lost or damaged files, keeps only copies of the
+ * earlier generation's packs. Errors: `artifact_missing` if the earlier generation's artifacts were collected; `failed_precondition` if the
+ * path now has another repository that cannot hold its content; `conflict` if the confirmed preview is outdated; those of `withNamedRefs`
+ * and `keptSettings`.
  */
 export async function restoreRepository(
   request: RestoreRequest,
   options: RestoreOptions,
   deps: ChangeDeps,
   signal: AbortSignal,
-): Promise<Generation> {
-  const { path, earlier, actor = "" } = request;
-  // An unknown field may reference something that must be restored too.
-  if (earlier.later) throw needsUpgrade(earlier);
-  await checkUndamaged(earlier, deps, signal);
-  using held = await deps.refTables.hold(earlier, signal);
-  const refs = held.stack;
-  const { head, headChosen, symbolicRefs, objectFormat } = earlier;
-  const kind = "restore";
-  const { generation: newest, isStandIn } = await basePastDamage(path, deps, signal);
+): Promise<Restored> {
+  const { path, earlier, names, actor = "" } = request;
+  using held = new HeldStacks(deps.refTables);
+  const prepared = await prepareRestore(request, held, deps, signal);
+  const { generation: newest, isStandIn } = prepared.base;
+  let { step } = prepared;
+  await checkConfirmed(step, request, signal);
+  // Comparing many refs before the commit would lose every race with a push.
+  const withPlan = async (generation: Generation) => ({ generation, plan: await step.plan(signal) });
   if (newest?.state !== "live") {
-    if (isStandIn) {
-      await removePastDamage(path, actor, options, deps, signal);
-      return await restoreRepository(request, options, deps, signal);
-    }
-    const hasLfsObjects = newest !== undefined && (await new LfsObjects(deps).hasAny(earlier, signal));
-    const content = async (scope: UploadScope, limited: AbortSignal) => ({
-      head,
-      headChosen,
-      symbolicRefs,
-      protectedBranches: (newest?.repoId === earlier.repoId ? newest : earlier).protectedBranches,
-      ...(hasLfsObjects ? { ancestors: await inheritRemoved(earlier, newest, scope, options, deps, limited) } : {}),
-      ...(await upload(refs, earlier.packs, scope, request, options, deps, limited)),
-    });
-    // LFS objects stay where they are, so the repository returns to its pool.
-    const poolId = hasLfsObjects ? { poolId: earlier.poolId } : {};
-    return await beginIncarnation({ path, kind, actor, objectFormat, content, ...poolId }, options, deps, signal);
-  }
-  if (!(await canHold(newest, earlier, deps, signal))) {
-    throw new CodedError(
-      "failed_precondition",
-      "the repository was recreated after that generation, and cannot take in the old one; remove it first, then restore",
-      { relativePath: path, generation: earlier.n },
-    );
+    if (!isStandIn) return await withPlan(await recreate(request, newest, step.wanted, options, deps, signal));
+    await removePastDamage(path, actor, options, deps, signal);
+    return await restoreRepository(request, options, deps, signal);
   }
   const scope = { ...newest, txid: randomHex(deps.random, idByteCount) };
   const startsOver =
-    (await firstMissingArtifact(deps.store, newest, signal)) !== undefined || (await hasDamageSince(deps.store, newest, earlier, signal));
-  const { packs, ...stored } = await upload(
-    refs,
-    startsOver ? earlier.packs : missingPacks(newest, earlier),
-    scope,
-    request,
-    options,
-    deps,
-    signal,
-  );
-  const change = (base: Generation) => {
+    !names &&
+    ((await firstMissingArtifact(deps.store, newest, signal)) !== undefined || (await hasDamageSince(deps.store, newest, earlier, signal)));
+  const allRefs = names ? undefined : await uploadRefs({ refTables: [] }, step.wanted, scope, options, deps, signal);
+  const packs = await uploadPacks(startsOver ? earlier.packs : missingPacks(newest, request), scope, request, deps, signal);
+  await request.foreign?.attach(newest, signal);
+  let isPruned = false;
+  const change = async (base: Generation, limited: AbortSignal): Promise<Partial<Content> | undefined> => {
     // Objects that a prune has dropped since may be needed again, so the restore starts over.
-    if (base.pruneEpoch !== newest.pruneEpoch) return undefined;
+    isPruned = base.pruneEpoch !== newest.pruneEpoch;
+    if (isPruned) return undefined;
+    if (contentDigest(base) !== contentDigest(newest)) {
+      step = await prepared.stepOn({ generation: base, isStandIn: false }, limited);
+      await checkConfirmed(step, request, limited);
+    }
+    const { refs: _, ...heads } = step.wanted;
+    // Each attempt has a transaction id of its own, since two may upload the same table.
+    const ownScope = () => ({ ...base, txid: randomHex(deps.random, idByteCount) });
+    const stored = allRefs ?? (await uploadRefs(base, step.wanted, ownScope(), options, deps, limited));
     const objects = startsOver ? { packs, commitGraph: undefined, pruneEpoch: base.pruneEpoch + 1 } : { packs: [...base.packs, ...packs] };
-    return { ...stored, head, headChosen, symbolicRefs, ...objects };
+    return { ...stored, ...heads, ...step.kept, ...objects };
   };
-  const { generation, written } = await changeRepository(
-    { path, kind, actor, incarnation: newest, pastDamage: true, change },
+  const { generation } = await changeRepository(
+    { path, kind, actor, incarnation: newest, pastDamage: !names, change },
     options,
     deps,
     signal,
   );
-  return written ? generation : await restoreRepository(request, options, deps, signal);
+  return isPruned ? await restoreRepository(request, options, deps, signal) : await withPlan(generation);
 }
 
-/** Of a record without a checksum, only the next one shows whether it is intact. */
-async function checkUndamaged({ path, n, format, digest }: Generation, { reader }: ChangeDeps, signal: AbortSignal): Promise<void> {
-  const next = format < formatOf.checksum ? await reader.slot(path, n + 1, signal).catch(ifDamaged(undefined)) : undefined;
-  if (next && next.parentDigest !== digest)
-    throw damageError("the record of that generation is damaged", { relativePath: path, generation: n });
+async function checkConfirmed(step: RestoreStep, { path, confirmed }: RestoreRequest, signal: AbortSignal): Promise<void> {
+  if (confirmed === undefined || (await step.plan(signal)).digest === confirmed) return;
+  throw new CodedError("conflict", "the repository has changed since the preview; nothing was restored", { relativePath: path });
 }
 
-/**
- * Refs and packs can come from another incarnation of the path, but LFS objects stay in their pool, and a repository has one object format.
- */
-async function canHold(newest: Generation, earlier: Generation, deps: ChangeDeps, signal: AbortSignal): Promise<boolean> {
-  return newest.objectFormat === earlier.objectFormat && (await new LfsObjects(deps).readsAllOf(newest, earlier, signal));
+/** `removed` is the path's newest record, if it has one. */
+async function recreate(
+  request: RestoreRequest,
+  removed: Generation | undefined,
+  wanted: RefState,
+  options: RestoreOptions,
+  deps: ChangeDeps,
+  signal: AbortSignal,
+): Promise<Generation> {
+  const { path, earlier, foreign, actor = "" } = request;
+  const hasLfsObjects = !foreign && removed !== undefined && (await new LfsObjects(deps).hasAny(earlier, signal));
+  const { refs: _, ...heads } = wanted;
+  const content = async (scope: UploadScope, limited: AbortSignal, before: Generation | undefined) => {
+    await foreign?.attach(scope, limited);
+    return {
+      ...heads,
+      ...keptSettings(before, earlier),
+      ...(hasLfsObjects ? { ancestors: await inheritRemoved(earlier, removed, scope, options, deps, limited) } : {}),
+      ...(await uploadRefs({ refTables: [] }, wanted, scope, options, deps, limited)),
+      packs: await uploadPacks(earlier.packs, scope, request, deps, limited),
+    };
+  };
+  // LFS objects stay where they are, so the repository returns to its pool.
+  const poolId = hasLfsObjects ? { poolId: earlier.poolId } : {};
+  return await beginIncarnation({ path, kind, actor, objectFormat: earlier.objectFormat, content, ...poolId }, options, deps, signal);
 }
 
 /** Lets a restored repository read the LFS objects of the removed one, which a collector keeps as long as its generations. */
@@ -141,24 +149,25 @@ async function inheritRemoved(
   return [earlier.repoId, ...earlier.ancestors].slice(0, generationLimits.ancestors);
 }
 
-/** Compaction keeps every object, so packs are missing only after a prune or in another incarnation of the path. */
-function missingPacks(newest: Generation, earlier: Generation): readonly Pack[] {
-  if (newest.repoId === earlier.repoId && newest.pruneEpoch === earlier.pruneEpoch) return [];
-  const present = artifactNames(newest.packs);
-  return earlier.packs.filter(({ pack }) => !present.has(pack.name));
+function uploadRefs(
+  base: Pick<Generation, "refTables">,
+  { refs }: RefState,
+  scope: UploadScope,
+  { inlineRefTableBytes }: ForkOptions,
+  { refTables }: ChangeDeps,
+  signal: AbortSignal,
+): Promise<StoredRefs> {
+  return storeRefs(base, refs, inlineRefTableBytes, (merge) => refTables.upload(scope, merge, signal), signal);
 }
 
-async function upload(
-  refs: RefStack,
+async function uploadPacks(
   packs: readonly Pack[],
   scope: UploadScope,
   { copies }: RestoreRequest,
-  { inlineRefTableBytes }: ForkOptions,
-  { store, refTables }: ChangeDeps,
+  { store }: ChangeDeps,
   signal: AbortSignal,
-): Promise<Pick<Generation, "packs" | "refTables" | "inlineRefTable">> {
-  const stored = await storeRefs({ refTables: [] }, refs, inlineRefTableBytes, (merge) => refTables.upload(scope, merge, signal), signal);
+): Promise<readonly Pack[]> {
   const local = packs.length === 0 ? [] : await copies(packs, signal);
   const uploads = local.map((pack) => (limited: AbortSignal) => uploadPack(store, scope, pack, limited));
-  return { ...stored, packs: await allOrAbort(uploads, signal) };
+  return await allOrAbort(uploads, signal);
 }

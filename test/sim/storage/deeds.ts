@@ -143,7 +143,7 @@ async function restore(client: Client, path: string): Promise<void> {
   const codes = ["artifact_missing", "repository_exists", "conflict", ...mayBeUnknown];
   const request = { path, earlier: earlier.generation, copies };
   const restored = await client.change("restore", codes, earlier.refs, (actor) =>
-    node.storage.restore({ ...request, actor }, client.signal()),
+    node.storage.restore({ ...request, actor }, client.signal()).then(({ generation }) => generation),
   );
   const entry = restored && ledger.entry(restored);
   if (entry) ledger.checkRestored(entry);

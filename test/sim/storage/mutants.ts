@@ -201,8 +201,8 @@ export const mutants: readonly Mutant[] = [
       edit("lifecycle/begin-incarnation.ts", "  for (;;) {", "  let known: any;\n  for (;;) {"),
       edit(
         "lifecycle/begin-incarnation.ts",
-        "const content = await request.content(scope, signal);",
-        "const content = (known ??= await request.content(scope, signal));",
+        "const content = await request.content(scope, signal, before);",
+        "const content = (known ??= await request.content(scope, signal, before));",
       ),
     ],
   },

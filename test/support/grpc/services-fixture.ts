@@ -277,6 +277,7 @@ export class ServicesFixture {
       ...{ setExpiry: notFaked, removeExpired: notFaked, fork: notFaked, restore: notFaked, history: notFaked },
       setProtection: notFaked,
       removeIf: notFaked,
+      previewRestore: notFaked,
       historyPastDamage: notFaked,
       repair: {
         ...{ checkKnownRecord: notFaked, storedNewest: notFaked, check: notFaked, artifactDamage: notFaked, upload: notFaked },

@@ -310,7 +310,7 @@ test("with the shortest retention, a removed repository with LFS objects can be 
   const restore = () => storage.restore({ path: "a", earlier, copies: async () => [] }, neverAborted);
   await storage.remove("a", neverAborted);
   nowMs += 30_000;
-  expect(await restore()).toMatchObject({ ancestors: [earlier.repoId] });
+  expect(await restore()).toMatchObject({ generation: { ancestors: [earlier.repoId] } });
   await storage.remove("a", neverAborted);
   nowMs += 90_000;
   await expect(restore()).rejects.toMatchObject({ code: "artifact_missing" });

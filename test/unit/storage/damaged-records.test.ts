@@ -26,7 +26,7 @@ const check = async (repair = false) => await cold().repair.check(await newest(c
 
 async function restore(storage: RepositoryStorage, n: number): Promise<Generation> {
   const [entry] = await storage.history("a", { from: n, limit: 1 }, neverAborted);
-  return await storage.restore({ path: "a", earlier: entry?.generation as Generation, copies: async () => [] }, neverAborted);
+  return (await storage.restore({ path: "a", earlier: entry?.generation as Generation, copies: async () => [] }, neverAborted)).generation;
 }
 
 beforeEach(async () => {

@@ -15,7 +15,7 @@ async function restoreAfter(keyOf: (repository: { poolId: string; repoId: string
   await store.put(keyOf(earlier), new Uint8Array(), neverAborted);
   await storage.remove(path, neverAborted);
   await create();
-  return await storage.restore({ path, earlier, copies: async () => [] }, neverAborted);
+  return (await storage.restore({ path, earlier, copies: async () => [] }, neverAborted)).generation;
 }
 
 test("an attachment does not keep a recreated repository from being restored, as an LFS object does", async () => {

@@ -63,9 +63,9 @@ test("protection is refused while a member or a rollback needs an earlier format
 test("a restore of an unprotected generation keeps the protection, also after a removal; a new repository has none", async () => {
   const { first, base } = await scene();
   await first.setProtection(path, protectMain, neverAborted);
-  expect((await first.restore({ path, earlier: base, copies }, neverAborted)).protectedBranches).toEqual(protectMain.protect);
+  expect((await first.restore({ path, earlier: base, copies }, neverAborted)).generation.protectedBranches).toEqual(protectMain.protect);
   await first.remove(path, neverAborted);
-  expect((await first.restore({ path, earlier: base, copies }, neverAborted)).protectedBranches).toEqual(protectMain.protect);
+  expect((await first.restore({ path, earlier: base, copies }, neverAborted)).generation.protectedBranches).toEqual(protectMain.protect);
   await first.remove(path, neverAborted);
   expect((await first.create(path, { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted)).protectedBranches).toEqual([]);
 });

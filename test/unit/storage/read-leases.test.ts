@@ -233,7 +233,7 @@ describe("a writer", () => {
       const change = () =>
         kind === "remove"
           ? storage.remove("a", neverAborted)
-          : storage.restore({ path: "a", earlier: first, copies: async () => [] }, neverAborted);
+          : storage.restore({ path: "a", earlier: first, copies: async () => [] }, neverAborted).then(({ generation }) => generation);
       const changing = change();
       await scene.clock.advance(0);
       expect([holder, latest].map((node) => node.storage.leased("a"))).toEqual([undefined, undefined]);

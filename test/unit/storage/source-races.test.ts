@@ -43,7 +43,7 @@ test("a restore copies the earlier packs if a prune drops their objects while it
     copied.push(packs);
     return [await local()];
   };
-  const restored = await storage.restore({ path: "a", earlier: first, copies }, neverAborted);
+  const { generation: restored } = await storage.restore({ path: "a", earlier: first, copies }, neverAborted);
   expect(copied).toEqual([first.packs]);
   expect([restored.pruneEpoch, restored.packs.length]).toEqual([1, 2]);
   expect(await refsOf(storage, restored)).toEqual(["main 1"]);

@@ -76,7 +76,7 @@ test("an earlier state comes back with its symbolic refs, and the history shows 
     ["push", "main 12", "master 12"],
     ["set symbolic ref", "master -1"],
   ]);
-  const restore = () => one.restore({ path: "a", earlier: generation, copies: async () => [] }, neverAborted);
+  const restore = async () => (await one.restore({ path: "a", earlier: generation, copies: async () => [] }, neverAborted)).generation;
   expect(await refsOf(one, await restore())).toEqual(["main 2", "master 2"]);
   const removed = await one.remove("a", neverAborted);
   expect(removed.symbolicRefs.size).toBe(0);

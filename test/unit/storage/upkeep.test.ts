@@ -152,7 +152,7 @@ test("an earlier generation is restored without a copy while its objects are the
   const first = await pushPack(await create(), "main 0 1");
   const forced = await pushPack(first, "main 1 2");
   const copies = () => Promise.reject(new Error("nothing to copy"));
-  const restored = await storage.restore({ path: "a", earlier: first, copies }, neverAborted);
+  const { generation: restored } = await storage.restore({ path: "a", earlier: first, copies }, neverAborted);
   expect(restored).toMatchObject({ n: 4, packs: forced.packs, change: { kind: "restore" } });
   expect(await refsOf(storage, restored)).toEqual(["main 1"]);
 });
@@ -168,10 +168,10 @@ test("packs that a prune dropped, or that a removed repository had, come back un
     expect(await readFile(file, "utf8")).toMatch(/^pack /);
     return [await local()];
   };
-  const restored = await storage.restore({ path: "a", earlier: first, copies }, neverAborted);
+  const { generation: restored } = await storage.restore({ path: "a", earlier: first, copies }, neverAborted);
   expect(restored.packs).toHaveLength(2);
   await storage.remove("a", neverAborted);
-  const anew = await storage.restore({ path: "a", earlier: first, copies }, neverAborted);
+  const { generation: anew } = await storage.restore({ path: "a", earlier: first, copies }, neverAborted);
   expect(anew.repoId).not.toBe(first.repoId);
   expect(await refsOf(storage, anew)).toEqual(["main 1"]);
 });
@@ -180,7 +180,8 @@ test("an earlier generation is not restored into a new repository with another o
   const first = await pushPack(await create(), "main 0 1");
   await storage.remove("a", neverAborted);
   await storage.create("a", { objectFormat: "sha256", head: "refs/heads/main" }, neverAborted);
-  const restore = () => storage.restore({ path: "a", earlier: first, copies: async () => [await local()] }, neverAborted);
+  const restore = async () =>
+    (await storage.restore({ path: "a", earlier: first, copies: async () => [await local()] }, neverAborted)).generation;
   await expect(restore()).rejects.toMatchObject({ code: "failed_precondition", message: expect.stringContaining("remove it first") });
   expect(await refsOf(storage, await newest())).toEqual([]);
   await storage.remove("a", neverAborted);

@@ -21,6 +21,7 @@ import { purgeCache } from "./purge-cache.ts";
 import { purgeObjects } from "./purge-objects.ts";
 import { recallLease } from "./recall-lease.ts";
 import { removeUnchangedRepository } from "./remove-unchanged-repository.ts";
+import { restoreGeneration } from "./restore-generation.ts";
 import { restoreRepository } from "./restore-repository.ts";
 import { revokeRepositoryToken } from "./revoke-repository-token.ts";
 import { route } from "./route.ts";
@@ -59,6 +60,7 @@ export function clusterService(deps: ServicesDeps): ServiceHandlers {
     SetExpiry: setExpiry(deps),
     SetPlacement: setPlacement(deps),
     ListGenerations: listGenerations(deps),
+    RestoreGeneration: restoreGeneration(deps),
     RestoreRepository: restoreRepository(deps),
     CheckRepository: checkRepository(deps),
     CheckCopies: checkCopies(deps),

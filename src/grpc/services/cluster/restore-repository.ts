@@ -10,10 +10,15 @@ import type { ServicesDeps } from "../services-deps.ts";
 export function restoreRepository(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
   return async (request: RestoreRepositoryRequest__Output, call: CallContext): Promise<RestoreRepositoryResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    const wanted = Number(request.generation);
-    if (!Number.isSafeInteger(wanted) || wanted < 1) throw new CodedError("invalid_argument", "generation is not set");
-    const generation = await generationsOf(deps).restore(name, wanted, call.signal, call.caller);
+    const { generation } = await generationsOf(deps).restore(name, { generation: wantedGeneration(request) }, call.signal, call.caller);
     await new CallerConsistency(deps, call).changed(name);
     return { generation };
   };
+}
+
+/** Errors: `invalid_argument`. */
+export function wantedGeneration(request: { readonly generation: string }): number {
+  const wanted = Number(request.generation);
+  if (!Number.isSafeInteger(wanted) || wanted < 1) throw new CodedError("invalid_argument", "generation is not set");
+  return wanted;
 }

@@ -43,7 +43,7 @@ class Scene {
   }
 
   restore(path: string, earlier: Generation): Promise<Generation> {
-    return this.storage.restore({ path, earlier, copies: async () => [] }, neverAborted);
+    return this.storage.restore({ path, earlier, copies: async () => [] }, neverAborted).then(({ generation }) => generation);
   }
 }
 

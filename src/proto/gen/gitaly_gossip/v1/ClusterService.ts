@@ -42,6 +42,8 @@ import type { RecallLeaseRequest as _gitaly_gossip_v1_RecallLeaseRequest, Recall
 import type { RecallLeaseResponse as _gitaly_gossip_v1_RecallLeaseResponse, RecallLeaseResponse__Output as _gitaly_gossip_v1_RecallLeaseResponse__Output } from '../../gitaly_gossip/v1/RecallLeaseResponse.ts';
 import type { RemoveUnchangedRepositoryRequest as _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, RemoveUnchangedRepositoryRequest__Output as _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output } from '../../gitaly_gossip/v1/RemoveUnchangedRepositoryRequest.ts';
 import type { RemoveUnchangedRepositoryResponse as _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse, RemoveUnchangedRepositoryResponse__Output as _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output } from '../../gitaly_gossip/v1/RemoveUnchangedRepositoryResponse.ts';
+import type { RestoreGenerationRequest as _gitaly_gossip_v1_RestoreGenerationRequest, RestoreGenerationRequest__Output as _gitaly_gossip_v1_RestoreGenerationRequest__Output } from '../../gitaly_gossip/v1/RestoreGenerationRequest.ts';
+import type { RestoreGenerationResponse as _gitaly_gossip_v1_RestoreGenerationResponse, RestoreGenerationResponse__Output as _gitaly_gossip_v1_RestoreGenerationResponse__Output } from '../../gitaly_gossip/v1/RestoreGenerationResponse.ts';
 import type { RestoreRepositoryRequest as _gitaly_gossip_v1_RestoreRepositoryRequest, RestoreRepositoryRequest__Output as _gitaly_gossip_v1_RestoreRepositoryRequest__Output } from '../../gitaly_gossip/v1/RestoreRepositoryRequest.ts';
 import type { RestoreRepositoryResponse as _gitaly_gossip_v1_RestoreRepositoryResponse, RestoreRepositoryResponse__Output as _gitaly_gossip_v1_RestoreRepositoryResponse__Output } from '../../gitaly_gossip/v1/RestoreRepositoryResponse.ts';
 import type { RevokeRepositoryTokenRequest as _gitaly_gossip_v1_RevokeRepositoryTokenRequest, RevokeRepositoryTokenRequest__Output as _gitaly_gossip_v1_RevokeRepositoryTokenRequest__Output } from '../../gitaly_gossip/v1/RevokeRepositoryTokenRequest.ts';
@@ -232,6 +234,15 @@ export interface ClusterServiceClient extends grpc.Client {
   removeUnchangedRepository(argument: _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>): grpc.ClientUnaryCall;
   removeUnchangedRepository(argument: _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>): grpc.ClientUnaryCall;
   
+  RestoreGeneration(argument: _gitaly_gossip_v1_RestoreGenerationRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreGenerationResponse__Output>): grpc.ClientUnaryCall;
+  RestoreGeneration(argument: _gitaly_gossip_v1_RestoreGenerationRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreGenerationResponse__Output>): grpc.ClientUnaryCall;
+  RestoreGeneration(argument: _gitaly_gossip_v1_RestoreGenerationRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreGenerationResponse__Output>): grpc.ClientUnaryCall;
+  RestoreGeneration(argument: _gitaly_gossip_v1_RestoreGenerationRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreGenerationResponse__Output>): grpc.ClientUnaryCall;
+  restoreGeneration(argument: _gitaly_gossip_v1_RestoreGenerationRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreGenerationResponse__Output>): grpc.ClientUnaryCall;
+  restoreGeneration(argument: _gitaly_gossip_v1_RestoreGenerationRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreGenerationResponse__Output>): grpc.ClientUnaryCall;
+  restoreGeneration(argument: _gitaly_gossip_v1_RestoreGenerationRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreGenerationResponse__Output>): grpc.ClientUnaryCall;
+  restoreGeneration(argument: _gitaly_gossip_v1_RestoreGenerationRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreGenerationResponse__Output>): grpc.ClientUnaryCall;
+  
   RestoreRepository(argument: _gitaly_gossip_v1_RestoreRepositoryRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreRepositoryResponse__Output>): grpc.ClientUnaryCall;
   RestoreRepository(argument: _gitaly_gossip_v1_RestoreRepositoryRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreRepositoryResponse__Output>): grpc.ClientUnaryCall;
   RestoreRepository(argument: _gitaly_gossip_v1_RestoreRepositoryRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreRepositoryResponse__Output>): grpc.ClientUnaryCall;
@@ -375,6 +386,8 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
   
   RemoveUnchangedRepository: grpc.handleUnaryCall<_gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output, _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse>;
   
+  RestoreGeneration: grpc.handleUnaryCall<_gitaly_gossip_v1_RestoreGenerationRequest__Output, _gitaly_gossip_v1_RestoreGenerationResponse>;
+  
   RestoreRepository: grpc.handleUnaryCall<_gitaly_gossip_v1_RestoreRepositoryRequest__Output, _gitaly_gossip_v1_RestoreRepositoryResponse>;
   
   RevokeRepositoryToken: grpc.handleUnaryCall<_gitaly_gossip_v1_RevokeRepositoryTokenRequest__Output, _gitaly_gossip_v1_RevokeRepositoryTokenResponse>;
@@ -422,6 +435,7 @@ export interface ClusterServiceDefinition extends grpc.ServiceDefinition {
   PurgeObjects: MethodDefinition<_gitaly_gossip_v1_PurgeObjectsRequest, _gitaly_gossip_v1_PurgeObjectsResponse, _gitaly_gossip_v1_PurgeObjectsRequest__Output, _gitaly_gossip_v1_PurgeObjectsResponse__Output>
   RecallLease: MethodDefinition<_gitaly_gossip_v1_RecallLeaseRequest, _gitaly_gossip_v1_RecallLeaseResponse, _gitaly_gossip_v1_RecallLeaseRequest__Output, _gitaly_gossip_v1_RecallLeaseResponse__Output>
   RemoveUnchangedRepository: MethodDefinition<_gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse, _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output, _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>
+  RestoreGeneration: MethodDefinition<_gitaly_gossip_v1_RestoreGenerationRequest, _gitaly_gossip_v1_RestoreGenerationResponse, _gitaly_gossip_v1_RestoreGenerationRequest__Output, _gitaly_gossip_v1_RestoreGenerationResponse__Output>
   RestoreRepository: MethodDefinition<_gitaly_gossip_v1_RestoreRepositoryRequest, _gitaly_gossip_v1_RestoreRepositoryResponse, _gitaly_gossip_v1_RestoreRepositoryRequest__Output, _gitaly_gossip_v1_RestoreRepositoryResponse__Output>
   RevokeRepositoryToken: MethodDefinition<_gitaly_gossip_v1_RevokeRepositoryTokenRequest, _gitaly_gossip_v1_RevokeRepositoryTokenResponse, _gitaly_gossip_v1_RevokeRepositoryTokenRequest__Output, _gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>
   Route: MethodDefinition<_gitaly_gossip_v1_RouteRequest, _gitaly_gossip_v1_RouteResponse, _gitaly_gossip_v1_RouteRequest__Output, _gitaly_gossip_v1_RouteResponse__Output>

@@ -4,6 +4,8 @@ import { restoreRepository } from "../../../../../src/grpc/services/cluster/rest
 import { fakeGeneration, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const repository = repositoryMessage("a.git");
+const counts = { deleted: 0, moved: 0, created: 0 };
+const plan = { refs: [], counts, digest: "", createsRepository: false, isPastDamage: false, addedProtection: [] };
 
 test("a generation that never was, and one in which the repository was removed, cannot be restored", async () => {
   const fixture = new ServicesFixture();
@@ -12,7 +14,7 @@ test("a generation that never was, and one in which the repository was removed, 
       path === "a.git"
         ? [{ generation: fakeGeneration(path, { n: Math.min(3, from), state: from === 2 ? "deleted" : "live" }), changes: [] }]
         : [],
-    restore: async ({ path }) => fakeGeneration(path, { n: 4 }),
+    restore: async ({ path }) => ({ generation: fakeGeneration(path, { n: 4 }), plan }),
   };
   const restore = (generation: number) => restoreRepository(fixture.deps)({ repository, generation: String(generation) }, fixture.call());
   expect(await restore(1)).toEqual({ generation: 4 });
@@ -52,7 +54,7 @@ test("each attempt of a restore downloads into an empty directory with room for 
     // Another writer was faster the first time.
     restore: async ({ path, copies }, signal) => {
       for (let attempt = 0; attempt < 2; attempt++) await copies(packs, signal);
-      return fakeGeneration(path, { n: 2 });
+      return { generation: fakeGeneration(path, { n: 2 }), plan };
     },
   };
   await restoreRepository(fixture.deps)({ repository, generation: "1" }, fixture.call());
