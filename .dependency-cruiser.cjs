@@ -129,7 +129,7 @@ const layers = {
   storage: [
     ["records"],
     ["artifacts", "leases", "lfs"],
-    ["commit", "scan"],
+    ["backup", "commit", "scan"],
     ["changes", "lifecycle"],
     ["collect", "repair"],
     ["copy", "purge"],
@@ -181,7 +181,7 @@ module.exports = {
       name: "cmd-imports",
       severity: "error",
       from: { path: "^cmd/" },
-      to: { path: "^src/", pathNot: "^src/(base|server|config|cli|observability)/index\\.ts$" },
+      to: { path: "^src/", pathNot: "^src/(base|server|config|cli|observability|storage)/index\\.ts$" },
     },
     {
       name: "no-dev-packages",

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { createInterface } from "node:readline/promises";
-import { decodeTextFile, setHeapGrowth, systemClock } from "../../src/base/index.ts";
+import { decodeTextFile, setHeapGrowth, systemClock, systemRandom } from "../../src/base/index.ts";
 import { type CliIo, runCli } from "../../src/cli/index.ts";
 import { hasPassword, initialConfig, loadClientConfig, loadConfig, showConfig } from "../../src/config/index.ts";
 
@@ -51,5 +51,12 @@ const code = await runCli(process.argv.slice(2), io, {
   watchDatabase: async (config) => (await server()).watchDatabase(config),
   rebuildCatalog: async (config, options, signal) => (await server()).rebuildCatalog(config, options, signal),
   copyStore: async (options, signal) => (await server()).copyStore(options, signal),
+  openStoreReader: async (url, signal) => {
+    const [{ openStoreReader }, { noMetrics }] = await Promise.all([
+      import("../../src/storage/index.ts"),
+      import("../../src/observability/index.ts"),
+    ]);
+    return await openStoreReader(url, { clock: systemClock, random: systemRandom, metrics: noMetrics }, signal);
+  },
 });
 process.stdout.write("", () => process.exit(code));

@@ -66,6 +66,14 @@ export { abortable, attribute, linkSignals, neverAborted, offAbort, onAbort, req
 export { SingleFlight } from "./single-flight.ts";
 export { parseSize } from "./size.ts";
 export { forEachInSlices, mapInSlices, nextSlice, onePerTurn, runInSlices, runSteps, Slices, type Steps, sortSteps } from "./slices.ts";
+export {
+  type BackupReader,
+  type KeysPage,
+  type KeysRequest,
+  maxStoreReadBytes,
+  type ObjectPart,
+  type StoreReader,
+} from "./store-reader.ts";
 export { pipeThrough, readMessages, readWholeBody, writeMessage } from "./streams.ts";
 export { decodeTextFile, normalizeText, readTextFile, withoutLineEnd } from "./text-file.ts";
 export { expandPath, type PathContext } from "./user-path.ts";

@@ -40,6 +40,8 @@ export interface CliClient extends AsyncDisposable {
     | "restoreRepository"
     | "restoreGeneration"
     | "checkRepository"
+    | "repairFromBackup"
+    | "restoreFromBackup"
     | "collectGarbage"
     | "purgeObjects"
     | "listGenerations"

@@ -1,4 +1,4 @@
-import type { Clock, Random } from "../base/index.ts";
+import type { Clock, Random, StoreReader } from "../base/index.ts";
 import type { Connect } from "./client.ts";
 import type { RunHook } from "./db/run-hook.ts";
 
@@ -179,6 +179,7 @@ export interface CliDeps<C extends CliConfig = CliConfig> {
   readonly watchDatabase: (config: C) => Promise<CliDatabaseWatch>;
   readonly rebuildCatalog: (config: C, options: CliRebuildOptions, signal: AbortSignal) => Promise<CliRebuildCounts>;
   readonly copyStore: (options: CliCopyOptions, signal: AbortSignal) => Promise<CliCopyCounts>;
+  readonly openStoreReader: (url: string, signal: AbortSignal) => Promise<StoreReader & AsyncDisposable>;
   /** Runs a shell command; default: as a child process. */
   readonly runHook?: RunHook;
   /** Opens a client; default: over the network. */

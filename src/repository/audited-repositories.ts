@@ -11,7 +11,7 @@ import type { CatalogCaller, CatalogToken } from "../catalog/index.ts";
 import type { AuditEvent, AuditLog } from "../policy/audit/index.ts";
 import type { ProtectionChange } from "../refs/index.ts";
 import type { CustomHooks } from "./custom-hooks/custom-hooks.ts";
-import type { Generations } from "./generations.ts";
+import type { BackupChoice, Generations } from "./generations.ts";
 import type { ObjectPools } from "./object-pools.ts";
 import type {
   CreateOptions,
@@ -153,10 +153,13 @@ export class AuditedRepositories implements Repositories {
       },
       checkCopies: (name, request, signal) => generations.checkCopies(name, request, signal),
       restore: (name, choice, signal, caller) => {
-        const { generation, names, isDryRun } = choice;
         const restore = () => generations.restore(name, choice, signal);
-        const details = { generation, ...(names && { refs: displayText(names.join(" ").slice(0, 4096)) }) };
-        return isDryRun ? restore() : this.#change({ name, caller, details }, restore, signal);
+        return choice.isDryRun ? restore() : this.#change({ name, caller, details: restoreDetails(choice) }, restore, signal);
+      },
+      restoreFromBackup: (name, choice, signal, caller) => {
+        const restore = () => generations.restoreFromBackup(name, choice, signal);
+        const details = { ...restoreDetails(choice), source: choice.sourcePath, include_purged: choice.includesPurged ? "yes" : undefined };
+        return choice.isDryRun ? restore() : this.#change({ name, caller, details }, restore, signal);
       },
       collect: (name, options, signal, caller) => this.#change({ name, caller }, () => generations.collect(name, options, signal), signal),
       purge: (name, request, signal, caller) => this.#change({ name, caller }, () => generations.purge(name, request, signal), signal),
@@ -206,4 +209,8 @@ export class AuditedRepositories implements Repositories {
       return undefined;
     }
   }
+}
+
+function restoreDetails({ generation, names }: Pick<BackupChoice, "generation" | "names">): AuditEvent["details"] {
+  return { generation, ...(names && { refs: displayText(names.join(" ").slice(0, 4096)) }) };
 }

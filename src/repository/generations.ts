@@ -1,4 +1,4 @@
-import type { ByteString, Caller, Placement, RepositoryName } from "../base/index.ts";
+import type { BackupReader, ByteString, Caller, Placement, RepositoryName } from "../base/index.ts";
 import type { RestorePlan } from "../storage/index.ts";
 import type { RepositoryVersion } from "./repository-version.ts";
 
@@ -40,11 +40,36 @@ export interface RestoreResult {
   readonly plan: RestorePlan;
 }
 
+/** What to restore from a backup, and how. */
+export interface BackupChoice extends Omit<RestoreChoice, "generation"> {
+  readonly backup: BackupReader;
+  /** The repository's path in the backup. */
+  readonly sourcePath: string;
+  /** Default: the backup's last one before any removal. */
+  readonly generation: number | undefined;
+  /** Whether to restore from a backup that may have what a purge has erased since. */
+  readonly includesPurged: boolean;
+}
+
+export interface BackupRestoreResult extends RestoreResult {
+  /** The backup's generation. */
+  readonly restored: { readonly n: number; readonly writtenAtMs: number };
+}
+
 /** What to change about where a repository is served. */
 export interface PlacementChange {
   /** 0 means the cluster's default. */
   readonly replicas?: number;
   readonly zone?: Pick<Placement, "zone" | "pinned">;
+}
+
+export interface CheckRequest {
+  /** Whether to read each stored file of the newest generation in full. */
+  readonly content: boolean;
+  /** Whether to repair the store from the copies of all nodes. Implies `content`. */
+  readonly repair: boolean;
+  /** From where a repair takes what no node has. */
+  readonly backup?: BackupReader;
 }
 
 /** What a check found. */
@@ -120,16 +145,16 @@ export interface Generations {
   restore(name: RepositoryName, choice: RestoreChoice, signal: AbortSignal, caller?: Caller): Promise<RestoreResult>;
 
   /**
-   * Checks the chain of generations, what the store has of the newest one, this node's copy, and every object and reference. With `content`,
-   * reads each of its stored files in full. `repair` implies that, and repairs the store from the copies of all nodes. Errors:
+   * Like `restore`, from a generation in a backup, whose packs, LFS objects and hooks it copies. Errors: also `repository_exists` if the
+   * name differs from the backup's and is taken; `failed_precondition` if the backup predates a purge; `corrupt` if it is damaged.
+   */
+  restoreFromBackup(name: RepositoryName, choice: BackupChoice, signal: AbortSignal, caller?: Caller): Promise<BackupRestoreResult>;
+
+  /**
+   * Checks the chain of generations, what the store has of the newest one, this node's copy, and every object and reference. Errors:
    * `repository_not_found`, `store_refuses_writes`.
    */
-  check(
-    name: RepositoryName,
-    options: { readonly content: boolean; readonly repair: boolean },
-    signal: AbortSignal,
-    caller?: Caller,
-  ): Promise<CheckResult>;
+  check(name: RepositoryName, options: CheckRequest, signal: AbortSignal, caller?: Caller): Promise<CheckResult>;
 
   /**
    * This node's part of any node's `check`. Compares the newest record that it knows with the store, and stops evicting its copies of the

@@ -1,4 +1,5 @@
 import {
+  type BackupReader,
   type ByteString,
   type Clock,
   CodedError,
@@ -16,6 +17,7 @@ import type { MonitorDeps } from "../tasks/index.ts";
 import { type FetchOptions, fetchArtifactFile } from "./artifacts/fetch-artifact.ts";
 import type { RefTableFiles } from "./artifacts/ref-table-files.ts";
 import { RefTables } from "./artifacts/ref-tables.ts";
+import type { Backup, BackupDeps } from "./backup/backup.ts";
 import type { ChangeTracker } from "./changes/change-tracker.ts";
 import { addChecksums } from "./collect/add-checksums.ts";
 import type { CollectOptions, CollectResult, SweepResult } from "./collect/collect-pool.ts";
@@ -29,6 +31,7 @@ import type { PublishRequest, PublishResult } from "./commit/publish-request.ts"
 import { Publisher, type PublisherOptions } from "./commit/publisher.ts";
 import { type CommitGraphReplacement, replaceCommitGraph } from "./commit/replace-commit-graph.ts";
 import { type PackReplacement, replacePacks } from "./commit/replace-packs.ts";
+import { openBackup } from "./copy/open-backup.ts";
 import { ReadLeases } from "./leases/read-leases.ts";
 import { changeSymbolicRef } from "./lifecycle/change-symbolic-ref.ts";
 import { type ForkRequest, forkRepository } from "./lifecycle/fork.ts";
@@ -333,6 +336,12 @@ class StoreRepositoryStorage implements AsyncDisposable {
   async previewRestore(target: RestoreTarget, signal: AbortSignal): Promise<RestorePlan> {
     checkRelativePath(target.path);
     return await previewRestore(target, this.#deps, signal);
+  }
+
+  /** Opens a backup for restores and repairs. `scratch` holds its large objects on their way to the store. */
+  openBackup(reader: BackupReader, scratch: BackupDeps["scratch"], signal: AbortSignal): Promise<Backup> {
+    this.#checkWritable();
+    return openBackup(reader, { ...this.#deps, scratch }, signal);
   }
 
   /** The generations of a path, newest first, also of removed repositories. Errors: `corrupt` if one of them is damaged or lost. */

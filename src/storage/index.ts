@@ -1,6 +1,8 @@
 export { openPublicObjects, type PublicObjects } from "./artifacts/public-objects.ts";
 export type { RefTableFile, RefTableFiles } from "./artifacts/ref-table-files.ts";
 export { hasManyRefTables } from "./artifacts/store-refs.ts";
+export { BackedUpGeneration } from "./backup/backed-up-generation.ts";
+export type { Backup } from "./backup/backup.ts";
 export type { ChangeMark } from "./changes/change-marks.ts";
 export { ChangeTracker } from "./changes/change-tracker.ts";
 export { changedRepositories } from "./changes/changed-repositories.ts";
@@ -10,6 +12,7 @@ export type { LeasedGeneration } from "./commit/leased-reads.ts";
 export type { PublishRequest, PublishResult } from "./commit/publish-request.ts";
 export type { PackReplacement } from "./commit/replace-packs.ts";
 export { type CopyStoreOptions, copyStore } from "./copy/copy-store.ts";
+export { openStoreReader } from "./copy/open-backup.ts";
 export { claimStore, readStoreIdentity, type StoreIdentity } from "./copy/store-identity.ts";
 export type { HeldRefTable } from "./create-repository-storage.ts";
 export {
@@ -25,8 +28,9 @@ export { attachmentKey, lfsLocksPrefix, lfsObjectKey, lfsUploadsPrefix } from ".
 export { LfsObjects } from "./lfs/lfs-objects.ts";
 export type { HistoryEntry, UnreadableEntry } from "./lifecycle/history.ts";
 export type { CreateOptions } from "./lifecycle/lifecycle.ts";
-export type { RestorePlan } from "./lifecycle/restore-plan.ts";
+export { missingPacks, type RestorePlan } from "./lifecycle/restore-plan.ts";
 export type { HeldArtifact, UsedPool } from "./purge/store-purge.ts";
+export { ifDamaged } from "./records/damage-error.ts";
 export { describePin, type FormatPin, formatOf, newestRecordFormat } from "./records/formats.ts";
 export { type Artifact, artifactsOf, contentDigest, digestOfBytes, type Generation, type Lease, type Pack } from "./records/generation.ts";
 export { canStoreCommitGraph, generationLimits } from "./records/generation-codec.ts";
@@ -35,6 +39,14 @@ export { coveredObjects, layerOf, objectsFromBase, packRoles, packsInRoles } fro
 export { type ChainRecord, RecordChain } from "./records/record-chain.ts";
 export { readClusterId, readOrCreateClusterId } from "./records/recorded-id.ts";
 export { isOptional } from "./repair/drop-optional.ts";
-export { type Findings, mergeFindings } from "./repair/findings.ts";
-export type { CheckOptions, StoreRepair } from "./repair/store-repair.ts";
+export {
+  type CheckOptions,
+  copiedFromBackup,
+  type Findings,
+  mergeFindings,
+  notInBackup,
+  problem,
+  repairFromBackup,
+} from "./repair/findings.ts";
+export type { StoreRepair } from "./repair/store-repair.ts";
 export { RepositoryScan, type ScannedRepository } from "./scan/repository-scan.ts";

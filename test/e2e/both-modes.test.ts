@@ -79,6 +79,11 @@ async function onlyWithGenerations<T>(
   else await expect(answer).rejects.toMatchObject({ code: "failed_precondition", message: expect.stringContaining("no generations") });
 }
 
+/** A client that does not reply gets an error. */
+async function asksForBackup({ inCluster }: Scene, responses: AsyncIterable<object>): Promise<void> {
+  await expect(readAll(responses)).rejects.toThrow(inCluster ? "did not reply to a query for the backup" : "no generations");
+}
+
 /** One call of each RPC, in an order in which they build on each other. */
 const calls: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
   "gitaly.ServerService/ServerInfo": async ({ client }) => {
@@ -207,6 +212,10 @@ const calls: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
     onlyWithGenerations(scene, scene.client.cluster.restoreRepository({ repository, generation: 3 }), { generation: expect.any(String) }),
   "gitaly_gossip.v1.ClusterService/RestoreGeneration": (scene) =>
     onlyWithGenerations(scene, scene.client.cluster.restoreGeneration({ repository, generation: 3, dryRun: true }), { generation: "0" }),
+  "gitaly_gossip.v1.ClusterService/RestoreFromBackup": (scene) =>
+    asksForBackup(scene, scene.client.cluster.restoreFromBackup({ repository })),
+  "gitaly_gossip.v1.ClusterService/RepairFromBackup": (scene) =>
+    asksForBackup(scene, scene.client.cluster.repairFromBackup({ repository })),
   "gitaly_gossip.v1.ClusterService/CheckRepository": (scene) =>
     onlyWithGenerations(scene, scene.client.cluster.checkRepository({ repository, content: true }), { problems: [] }),
   "gitaly_gossip.v1.ClusterService/CheckCopies": (scene) =>

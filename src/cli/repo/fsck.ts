@@ -6,6 +6,7 @@ import { formatJson, plain } from "../output.ts";
 import { Progress } from "../progress.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
+import { BackupSource } from "./backup-source.ts";
 import { pluralize } from "./pluralize.ts";
 import { type RepoOptions, type RepositoryCall, resolveStorage, withRepository } from "./storage.ts";
 
@@ -14,7 +15,11 @@ export interface FsckOptions extends RepoOptions {
   readonly content?: boolean;
   readonly repair?: boolean;
   readonly all?: boolean;
+  readonly from?: string;
 }
+
+/** Checks one repository. */
+type Check = (call: RepositoryCall) => Promise<Report>;
 
 /** The result for one repository, as `--json` prints it. */
 interface Report {
@@ -35,16 +40,18 @@ const maxListedProblems = 1000;
 /** Checks one repository or all of them. Fails if a problem remains, or if a repository could not be checked. */
 export async function runRepoFsck(path: string | undefined, options: FsckOptions, context: CliContext): Promise<number> {
   if ((path === undefined) !== (options.all === true)) throw new UsageError("give either a repository or --all");
-  if (path === undefined) return await checkAll(options, context);
-  const relativePath = checkRepositoryPath(path);
-  const checkOne = ({ client, repository, signal }: RepositoryCall) => check(repository, options, client, signal);
-  const report = await withRepository(relativePath, options, context, checkOne, longCommandTimeoutMs);
+  if (options.from !== undefined && !options.repair) throw new UsageError("--from needs --repair");
+  const relativePath = path === undefined ? undefined : checkRepositoryPath(path);
+  const progress = new Progress(context);
+  await using backup = options.from === undefined ? undefined : await BackupSource.open(options.from, progress, context);
+  const check: Check = (call) => checkOne(call, options, backup);
+  if (relativePath === undefined) return await checkAll(check, options, progress, context);
+  const report = await withRepository(relativePath, options, context, check, longCommandTimeoutMs);
   context.io.stdout(options.json ? formatJson(report) : describe(report));
   return report.problems.length === 0 ? 0 : 1;
 }
 
-async function checkAll(options: FsckOptions, context: CliContext): Promise<number> {
-  const progress = new Progress(context);
+async function checkAll(check: Check, options: FsckOptions, progress: Progress, context: CliContext): Promise<number> {
   const reports: Report[] = [];
   const checkEach = async (client: CliClient, signal: AbortSignal) => {
     const { name: storageName } = await resolveStorage(options, client, signal);
@@ -53,7 +60,7 @@ async function checkAll(options: FsckOptions, context: CliContext): Promise<numb
       progress.show(() => ({ share: i / paths.length, text: `${i} of ${paths.length} repositories checked` }));
       using deadline = startDeadline(context.deps.clock, longCommandTimeoutMs, signal);
       const repository = { storageName, relativePath };
-      const report = await check(repository, options, client, deadline.signal).catch((error: unknown) =>
+      const report = await check({ client, repository, signal: deadline.signal }).catch((error: unknown) =>
         reportOfFailure(repository, error, client, signal),
       );
       if (!report) continue;
@@ -101,9 +108,11 @@ async function allPaths(
   return { paths: [...paths], catalogError };
 }
 
-async function check(repository: RepositoryName, options: FsckOptions, client: CliClient, signal: AbortSignal): Promise<Report> {
-  const request = { repository, content: options.content ?? false, repair: options.repair ?? false };
-  const { problems, repairs, repairedFiles, generations, artifacts } = await client.cluster.checkRepository(request, { signal });
+async function checkOne(call: RepositoryCall, options: FsckOptions, backup: BackupSource | undefined): Promise<Report> {
+  const { client, repository, signal } = call;
+  const { problems, repairs, repairedFiles, generations, artifacts } = backup
+    ? await backup.serve((requests) => client.cluster.repairFromBackup(requests, { signal }), { repository }, signal)
+    : await client.cluster.checkRepository({ repository, content: options.content ?? false, repair: options.repair ?? false }, { signal });
   return { relative_path: repository.relativePath, problems, repairs, repaired_files: repairedFiles, generations, artifacts };
 }
 

@@ -24,6 +24,7 @@ import type { RepoOptions } from "./storage.ts";
 import { runRepoWarm } from "./warm.ts";
 
 const repoHelp = "path of the repository, for example demo/app.git";
+const backupHelp = "a backup: a URL as in object_storage.url, a directory's path, or env:VARIABLE";
 
 /** `gitaly repo create|list|info|set|rm|fork|log|cat|commit|history|restore|fsck|gc|purge|warm|import` */
 export function addRepoCommand(parent: Command, submit: Submit): void {
@@ -75,9 +76,12 @@ export function addRepoCommand(parent: Command, submit: Submit): void {
     .option("--expires <time>", expiresHelp)
     .action((source: string, path: string, options: ForkOptions) => submit((context) => runRepoFork(source, path, options, context)));
   addRepoOptions(repo.command("restore"))
-    .description("Restore the refs of an earlier generation, even of a removed repository, and list what changes")
+    .description("Restore the refs of an earlier generation or a backup, even of a removed repository, and list what changes")
     .argument("<repo>", repoHelp)
-    .requiredOption("--generation <number>", "generation to restore; see gitaly repo history")
+    .option("--generation <number>", "generation to restore; see gitaly repo history (default with --from: the last one in the backup)")
+    .option("--from <store>", `restore from ${backupHelp}`)
+    .option("--as <repo>", "with --from, create a repository of this name")
+    .option("--include-purged", "with --from, restore even what a purge may have erased since the backup")
     .option(
       "--ref <name>",
       "restore only this ref, or delete it if that generation lacks it; repeatable (default: all refs and HEAD)",
@@ -92,6 +96,7 @@ export function addRepoCommand(parent: Command, submit: Submit): void {
     .option("--all", "check every repository")
     .option("--content", "also read each stored file of the newest generation in full")
     .option("--repair", "repair the store from the copies of all nodes; implies --content")
+    .option("--from <store>", `with --repair, take what no node has from ${backupHelp}`)
     .action((path: string | undefined, options: FsckOptions) => submit((context) => runRepoFsck(path, options, context)));
   addRepoOptions(repo.command("gc"))
     .description("Garbage-collect files that neither a repository nor its forks need; nodes also do this automatically")

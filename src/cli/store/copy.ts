@@ -38,7 +38,8 @@ export async function runStoreCopy(from: string, to: string, { json }: CopyOptio
   return complete && damaged === 0 ? 0 : 1;
 }
 
-function storeUrl(name: string, argument: string, { io, deps }: CliContext): string {
+/** The URL of the store that an argument names. Errors: `UsageError`. */
+export function storeUrl(name: string, argument: string, { io, deps }: CliContext): string {
   if (deps.hasPassword(argument)) {
     const hint = `put the URL in an environment variable, and give env:VARIABLE as ${name}`;
     throw new UsageError(`${name}: a URL with a password does not belong on the command line, where others can read it`, hint);

@@ -20,6 +20,8 @@ import type { Tag as _gitaly_Tag, Tag__Output as _gitaly_Tag__Output } from './g
 import type { User as _gitaly_User, User__Output as _gitaly_User__Output } from './gitaly/User.ts';
 import type { AuthenticateLargeFilesRequest as _gitaly_gossip_v1_AuthenticateLargeFilesRequest, AuthenticateLargeFilesRequest__Output as _gitaly_gossip_v1_AuthenticateLargeFilesRequest__Output } from './gitaly_gossip/v1/AuthenticateLargeFilesRequest.ts';
 import type { AuthenticateLargeFilesResponse as _gitaly_gossip_v1_AuthenticateLargeFilesResponse, AuthenticateLargeFilesResponse__Output as _gitaly_gossip_v1_AuthenticateLargeFilesResponse__Output } from './gitaly_gossip/v1/AuthenticateLargeFilesResponse.ts';
+import type { BackupQuery as _gitaly_gossip_v1_BackupQuery, BackupQuery__Output as _gitaly_gossip_v1_BackupQuery__Output } from './gitaly_gossip/v1/BackupQuery.ts';
+import type { BackupReply as _gitaly_gossip_v1_BackupReply, BackupReply__Output as _gitaly_gossip_v1_BackupReply__Output } from './gitaly_gossip/v1/BackupReply.ts';
 import type { BootstrapRequest as _gitaly_gossip_v1_BootstrapRequest, BootstrapRequest__Output as _gitaly_gossip_v1_BootstrapRequest__Output } from './gitaly_gossip/v1/BootstrapRequest.ts';
 import type { BootstrapResponse as _gitaly_gossip_v1_BootstrapResponse, BootstrapResponse__Output as _gitaly_gossip_v1_BootstrapResponse__Output } from './gitaly_gossip/v1/BootstrapResponse.ts';
 import type { CheckCopiesRequest as _gitaly_gossip_v1_CheckCopiesRequest, CheckCopiesRequest__Output as _gitaly_gossip_v1_CheckCopiesRequest__Output } from './gitaly_gossip/v1/CheckCopiesRequest.ts';
@@ -64,7 +66,11 @@ import type { RecallLeaseRequest as _gitaly_gossip_v1_RecallLeaseRequest, Recall
 import type { RecallLeaseResponse as _gitaly_gossip_v1_RecallLeaseResponse, RecallLeaseResponse__Output as _gitaly_gossip_v1_RecallLeaseResponse__Output } from './gitaly_gossip/v1/RecallLeaseResponse.ts';
 import type { RemoveUnchangedRepositoryRequest as _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, RemoveUnchangedRepositoryRequest__Output as _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output } from './gitaly_gossip/v1/RemoveUnchangedRepositoryRequest.ts';
 import type { RemoveUnchangedRepositoryResponse as _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse, RemoveUnchangedRepositoryResponse__Output as _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output } from './gitaly_gossip/v1/RemoveUnchangedRepositoryResponse.ts';
+import type { RepairFromBackupRequest as _gitaly_gossip_v1_RepairFromBackupRequest, RepairFromBackupRequest__Output as _gitaly_gossip_v1_RepairFromBackupRequest__Output } from './gitaly_gossip/v1/RepairFromBackupRequest.ts';
+import type { RepairFromBackupResponse as _gitaly_gossip_v1_RepairFromBackupResponse, RepairFromBackupResponse__Output as _gitaly_gossip_v1_RepairFromBackupResponse__Output } from './gitaly_gossip/v1/RepairFromBackupResponse.ts';
 import type { RepositoryInfo as _gitaly_gossip_v1_RepositoryInfo, RepositoryInfo__Output as _gitaly_gossip_v1_RepositoryInfo__Output } from './gitaly_gossip/v1/RepositoryInfo.ts';
+import type { RestoreFromBackupRequest as _gitaly_gossip_v1_RestoreFromBackupRequest, RestoreFromBackupRequest__Output as _gitaly_gossip_v1_RestoreFromBackupRequest__Output } from './gitaly_gossip/v1/RestoreFromBackupRequest.ts';
+import type { RestoreFromBackupResponse as _gitaly_gossip_v1_RestoreFromBackupResponse, RestoreFromBackupResponse__Output as _gitaly_gossip_v1_RestoreFromBackupResponse__Output } from './gitaly_gossip/v1/RestoreFromBackupResponse.ts';
 import type { RestoreGenerationRequest as _gitaly_gossip_v1_RestoreGenerationRequest, RestoreGenerationRequest__Output as _gitaly_gossip_v1_RestoreGenerationRequest__Output } from './gitaly_gossip/v1/RestoreGenerationRequest.ts';
 import type { RestoreGenerationResponse as _gitaly_gossip_v1_RestoreGenerationResponse, RestoreGenerationResponse__Output as _gitaly_gossip_v1_RestoreGenerationResponse__Output } from './gitaly_gossip/v1/RestoreGenerationResponse.ts';
 import type { RestorePreview as _gitaly_gossip_v1_RestorePreview, RestorePreview__Output as _gitaly_gossip_v1_RestorePreview__Output } from './gitaly_gossip/v1/RestorePreview.ts';
@@ -151,6 +157,8 @@ export interface ProtoGrpcType {
     v1: {
       AuthenticateLargeFilesRequest: MessageTypeDefinition<_gitaly_gossip_v1_AuthenticateLargeFilesRequest, _gitaly_gossip_v1_AuthenticateLargeFilesRequest__Output>
       AuthenticateLargeFilesResponse: MessageTypeDefinition<_gitaly_gossip_v1_AuthenticateLargeFilesResponse, _gitaly_gossip_v1_AuthenticateLargeFilesResponse__Output>
+      BackupQuery: MessageTypeDefinition<_gitaly_gossip_v1_BackupQuery, _gitaly_gossip_v1_BackupQuery__Output>
+      BackupReply: MessageTypeDefinition<_gitaly_gossip_v1_BackupReply, _gitaly_gossip_v1_BackupReply__Output>
       BootstrapRequest: MessageTypeDefinition<_gitaly_gossip_v1_BootstrapRequest, _gitaly_gossip_v1_BootstrapRequest__Output>
       BootstrapResponse: MessageTypeDefinition<_gitaly_gossip_v1_BootstrapResponse, _gitaly_gossip_v1_BootstrapResponse__Output>
       CheckCopiesRequest: MessageTypeDefinition<_gitaly_gossip_v1_CheckCopiesRequest, _gitaly_gossip_v1_CheckCopiesRequest__Output>
@@ -196,7 +204,11 @@ export interface ProtoGrpcType {
       RefMove: EnumTypeDefinition
       RemoveUnchangedRepositoryRequest: MessageTypeDefinition<_gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output>
       RemoveUnchangedRepositoryResponse: MessageTypeDefinition<_gitaly_gossip_v1_RemoveUnchangedRepositoryResponse, _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>
+      RepairFromBackupRequest: MessageTypeDefinition<_gitaly_gossip_v1_RepairFromBackupRequest, _gitaly_gossip_v1_RepairFromBackupRequest__Output>
+      RepairFromBackupResponse: MessageTypeDefinition<_gitaly_gossip_v1_RepairFromBackupResponse, _gitaly_gossip_v1_RepairFromBackupResponse__Output>
       RepositoryInfo: MessageTypeDefinition<_gitaly_gossip_v1_RepositoryInfo, _gitaly_gossip_v1_RepositoryInfo__Output>
+      RestoreFromBackupRequest: MessageTypeDefinition<_gitaly_gossip_v1_RestoreFromBackupRequest, _gitaly_gossip_v1_RestoreFromBackupRequest__Output>
+      RestoreFromBackupResponse: MessageTypeDefinition<_gitaly_gossip_v1_RestoreFromBackupResponse, _gitaly_gossip_v1_RestoreFromBackupResponse__Output>
       RestoreGenerationRequest: MessageTypeDefinition<_gitaly_gossip_v1_RestoreGenerationRequest, _gitaly_gossip_v1_RestoreGenerationRequest__Output>
       RestoreGenerationResponse: MessageTypeDefinition<_gitaly_gossip_v1_RestoreGenerationResponse, _gitaly_gossip_v1_RestoreGenerationResponse__Output>
       RestorePreview: MessageTypeDefinition<_gitaly_gossip_v1_RestorePreview, _gitaly_gossip_v1_RestorePreview__Output>

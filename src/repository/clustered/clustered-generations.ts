@@ -1,17 +1,19 @@
-import { join } from "node:path";
-import { CodedError, type RepositoryName, zoneText } from "../../base/index.ts";
-import type { LocalPack } from "../../refs/index.ts";
+import { type BackupReader, CodedError, type RepositoryName, zoneText } from "../../base/index.ts";
 import {
-  type CheckOptions,
+  type Artifact,
+  type Backup,
   type Generation,
   type HistoryEntry,
-  layerOf,
   newestForClient,
   type Pack,
+  type PoolIncarnation,
   type RepositoryStorage,
   type UnreadableEntry,
 } from "../../storage/index.ts";
 import type {
+  BackupChoice,
+  BackupRestoreResult,
+  CheckRequest,
   CheckResult,
   CopiesRequest,
   CopiesResult,
@@ -25,17 +27,18 @@ import type {
   RestoreResult,
 } from "../generations.ts";
 import type { RepositoryVersion } from "../repository-version.ts";
-import { generationSizeBytes } from "./catalog-entry.ts";
+import { PackCopies } from "./pack-copies.ts";
 import { purgeCache } from "./purge/purge-cache.ts";
 import { type PurgeDeps, purgeRepository } from "./purge/purge-repository.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "./read/clustered-version.ts";
 import { type CheckRepositoryDeps, checkRepository } from "./repair/check-repository.ts";
 import { checkLocalCopies } from "./repair/local-copies.ts";
-import { ScratchDirs } from "./scratch-dirs.ts";
+import { type RestoreFromBackupDeps, restoreFromBackup } from "./restore-from-backup.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 
 export interface ClusteredGenerationsDeps extends PurgeDeps, CheckRepositoryDeps, SharedCatalogDeps, ClusteredVersionDeps {
   readonly storage: RepositoryStorage;
+  readonly attachments: RestoreFromBackupDeps["attachments"];
   /** Called after each change, to update the catalog. */
   readonly onChanged: (generation: Generation) => void;
 }
@@ -77,18 +80,19 @@ export class ClusteredGenerations implements Generations {
   }
 
   async restore({ relativePath: path }: RepositoryName, choice: RestoreChoice, signal: AbortSignal): Promise<RestoreResult> {
-    const { storage, cache } = this.#deps;
+    const { storage, cache, attachments } = this.#deps;
     const { generation: n, names, confirmed } = choice;
     const earlier = await this.#liveGeneration(path, n, signal);
-    // After a lost race there is more than one.
-    await using scratch = new ScratchDirs(cache);
-    const copies = async (packs: readonly Pack[], limited: AbortSignal) => {
-      const dir = await scratch.create(generationSizeBytes({ ...earlier, packs }));
-      return await this.#download(earlier, packs, dir, limited).catch(withRestoreRemedy);
+    const fetch = (artifact: Artifact, file: string, limited: AbortSignal) =>
+      storage.fetchArtifact(earlier, artifact, file, limited).catch(withRestoreRemedy);
+    await using packs = new PackCopies(fetch, cache);
+    const copies = (wanted: readonly Pack[], limited: AbortSignal) => packs.copy(wanted, limited);
+    const attach = async (incarnation: PoolIncarnation, limited: AbortSignal) => {
+      if (incarnation.repoId !== earlier.repoId) await attachments.inherit(attachments, earlier, incarnation, limited);
     };
     try {
       if (choice.isDryRun) return { generation: 0, plan: await storage.previewRestore({ path, earlier, names }, signal) };
-      const { generation, plan } = await storage.restore({ path, earlier, names, confirmed, copies }, signal);
+      const { generation, plan } = await storage.restore({ path, earlier, names, confirmed, copies, attach }, signal);
       this.#deps.onChanged(generation);
       return { generation: generation.n, plan };
     } catch (error) {
@@ -97,8 +101,14 @@ export class ClusteredGenerations implements Generations {
     }
   }
 
-  check({ relativePath }: RepositoryName, options: CheckOptions, signal: AbortSignal): Promise<CheckResult> {
-    return checkRepository(relativePath, options, this.#deps, signal);
+  async restoreFromBackup({ relativePath }: RepositoryName, choice: BackupChoice, signal: AbortSignal): Promise<BackupRestoreResult> {
+    const backup = await this.#openBackup(choice.backup, signal);
+    return await restoreFromBackup(relativePath, choice, backup, this.#deps, signal).catch(locateDamage);
+  }
+
+  async check({ relativePath }: RepositoryName, request: CheckRequest, signal: AbortSignal): Promise<CheckResult> {
+    const backup = request.backup && (await this.#openBackup(request.backup, signal));
+    return await checkRepository(relativePath, { content: request.content, repair: request.repair, backup }, this.#deps, signal);
   }
 
   checkCopies({ relativePath }: RepositoryName, request: CopiesRequest, signal: AbortSignal): Promise<CopiesResult> {
@@ -153,18 +163,9 @@ export class ClusteredGenerations implements Generations {
     return earlier;
   }
 
-  async #download(generation: Generation, packs: readonly Pack[], dir: string, signal: AbortSignal): Promise<LocalPack[]> {
-    const local: LocalPack[] = [];
-    for (const [i, stored] of packs.entries()) {
-      const { pack, index, bitmap, objectCount } = stored;
-      const files = { packFile: join(dir, `${i}.pack`), indexFile: join(dir, `${i}.idx`), objectCount, layer: layerOf(stored) };
-      await this.#deps.storage.fetchArtifact(generation, pack, files.packFile, signal);
-      await this.#deps.storage.fetchArtifact(generation, index, files.indexFile, signal);
-      const bitmapFile = join(dir, `${i}.bitmap`);
-      if (bitmap) await this.#deps.storage.fetchArtifact(generation, bitmap, bitmapFile, signal);
-      local.push(bitmap ? { ...files, bitmapFile } : files);
-    }
-    return local;
+  #openBackup(reader: BackupReader, signal: AbortSignal): Promise<Backup> {
+    const { storage, cache } = this.#deps;
+    return storage.openBackup(reader, (neededBytes) => cache.quarantine(neededBytes), signal);
   }
 }
 
@@ -190,7 +191,7 @@ function notRetained({ path, n }: Generation, cause: CodedError): CodedError {
 /** A check covers only the files of the newest generation, so it is no remedy here. */
 function withRestoreRemedy(cause: unknown): never {
   if (!CodedError.is(cause, "corrupt")) throw cause;
-  const message = "a file of that generation is damaged; copy it from a backup, or choose another generation";
+  const message = "a file of that generation is damaged; restore it with --from BACKUP, or choose another generation";
   throw new CodedError("corrupt", message, cause.fields, { cause });
 }
 

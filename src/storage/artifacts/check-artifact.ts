@@ -12,9 +12,14 @@ export async function firstMissingArtifact(store: ObjectStore, generation: Gener
   return artifacts.find((artifact) => missing.has(artifact));
 }
 
-/** Whether an object file that was added after `earlier` is damaged. Reads those files in full. */
-export async function hasDamageSince(store: ObjectStore, newest: Generation, earlier: Generation, signal: AbortSignal): Promise<boolean> {
-  const before = new Set(artifactsOf(earlier).map(({ name }) => name));
+/** Whether an object file that was added after `earlier`, or else any, is damaged. Reads those files in full. */
+export async function hasDamageSince(
+  store: ObjectStore,
+  newest: Generation,
+  earlier: Generation | undefined,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const before = new Set(earlier && artifactsOf(earlier).map(({ name }) => name));
   for (const artifact of artifactsOf({ ...newest, refTables: [] })) {
     if (!before.has(artifact.name) && (await artifactDamage(store, newest.poolId, artifact, true, signal))) return true;
   }

@@ -19,7 +19,7 @@ export interface SourceIdentity {
 }
 
 /** Errors: `failed_precondition` if the source holds no cluster, or is a copy of which no pass has finished. */
-export async function identifySource(deps: CopyDeps, signal: AbortSignal): Promise<SourceIdentity> {
+export async function identifySource(deps: Omit<CopyDeps, "target">, signal: AbortSignal): Promise<SourceIdentity> {
   const chain = { ...deps, store: deps.source };
   const id = await readClusterId(deps.source, signal);
   if (id === undefined) {

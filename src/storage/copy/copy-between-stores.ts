@@ -10,7 +10,7 @@ import { withFannedOutSlots } from "./other-layout.ts";
 import { type CopyCounts, type CopyDeps, type CopyObserver, Pass, takenOver } from "./pass.ts";
 
 /** A store may date an object by the start of its request. */
-const requestMarginMs = 2 * 60_000;
+export const requestMarginMs: number = 2 * 60_000;
 /** S3 refuses the requests of a client whose clock is further off. */
 const maxClockSkewMs = 15 * 60_000;
 const selfTestTimeoutMs = 60_000;

@@ -1,6 +1,6 @@
 import { sameBytes } from "../../base/index.ts";
 import type { ListedObject } from "../../objectstore/index.ts";
-import { forksOfAcceptedKey, forksPrefix, lfsLocksPrefix, type PoolIncarnation, parseLfsKey } from "../lfs/lfs-keys.ts";
+import { contentKeyOf, forksOfAcceptedKey, forksPrefix, lfsLocksPrefix, type PoolIncarnation, parseLfsKey } from "../lfs/lfs-keys.ts";
 import { isEmptiedChainRecord, maxChainRecordBytes, nextChainKey } from "../records/record-chain.ts";
 import { forEachParallel, type Listings, listBoth } from "./listing.ts";
 import type { Pass } from "./pass.ts";
@@ -41,11 +41,6 @@ export async function copyLfsKeys(
     else if (!listings.source.has(key) && (await pass.deps.source.get(receipt.key, 1024, limited))) pass.reportDamage(key, "it is lost");
   };
   await forEachParallel(receipts, copyReceipt, signal);
-}
-
-/** The key of the LFS object to which a receipt belongs; any other key is returned as it is. */
-export function contentKeyOf(key: string): string {
-  return forksOfAcceptedKey(key) === undefined ? key : key.slice(0, key.lastIndexOf("."));
 }
 
 function newestOf({ source }: Listings, prefix: string): ListedObject | undefined {

@@ -28,12 +28,18 @@ export async function copyStore(options: CopyStoreOptions, deps: OpenObjectStore
     const problem = inner === outer ? "FROM and TO are the same store" : "one store lies inside the other; choose a TO outside of FROM";
     throw new CodedError("bad_config", problem, { from: redactStoreUrl(from), to: redactStoreUrl(to) });
   }
-  await using source = await openSource(from, deps).catch(blame("FROM"));
+  await using source = await openSource(from, "FROM", deps);
   await using target = await openObjectStore(to, deps).catch(blame("TO"));
   return await copyBetweenStores(options, { ...deps, source, target }, signal);
 }
 
-async function openSource(url: string, deps: OpenObjectStoreDeps): Promise<ObjectStore> {
+/** Opens an existing store to read it. Errors name `argument`: `bad_config`, `failed_precondition`. */
+export async function openSource(url: string, argument: string, deps: OpenObjectStoreDeps): Promise<ObjectStore> {
+  checkUrl(url, argument);
+  return await openExisting(url, deps).catch(blame(argument));
+}
+
+async function openExisting(url: string, deps: OpenObjectStoreDeps): Promise<ObjectStore> {
   const directory = directoryOf(url);
   if (directory === undefined) return await openObjectStore(url, deps);
   const has = (name: string) => existsSync(join(directory, name));
@@ -50,13 +56,17 @@ async function openSource(url: string, deps: OpenObjectStoreDeps): Promise<Objec
 
 /** The store's endpoint, account, bucket and prefix, ending in a slash. */
 function locationOf(url: string, argument: string): string {
-  if (!URL.canParse(url)) throw new CodedError("bad_config", `${argument} is neither a store URL nor a path that starts with /, ./ or ~`);
+  checkUrl(url, argument);
   const directory = directoryOf(url);
   if (directory !== undefined) return join(withLinksResolved(directory), "/");
   const { protocol, host, username, pathname, searchParams } = new URL(url);
   const endpoint = searchParams.get("endpoint")?.replace(/\/+$/, "") ?? "";
   const account = protocol === "azblob:" ? [searchParams.get("storage_account") ?? username, searchParams.get("domain") ?? ""] : [];
   return [protocol, endpoint, ...account, host, ...pathname.split("/").filter((segment) => segment !== ""), ""].join("/");
+}
+
+function checkUrl(url: string, argument: string): void {
+  if (!URL.canParse(url)) throw new CodedError("bad_config", `${argument} is neither a store URL nor a path that starts with /, ./ or ~`);
 }
 
 function directoryOf(url: string): string | undefined {

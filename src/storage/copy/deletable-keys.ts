@@ -1,9 +1,8 @@
 import { findObject, listAll } from "../../objectstore/index.ts";
-import { attachmentsPrefix, forksOfAcceptedKey, parseLfsKey } from "../lfs/lfs-keys.ts";
+import { attachmentsPrefix, contentKeyOf, forksOfAcceptedKey, parseLfsKey } from "../lfs/lfs-keys.ts";
 import { artifactsOf, type Generation } from "../records/generation.ts";
 import { artifactKey, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeTimesPrefix, tombstonesPrefix } from "../records/keys.ts";
 import { listNewestSlot, readSlot } from "./copied-slot.ts";
-import { contentKeyOf } from "./copy-lfs.ts";
 import { forEachParallel, type Listing, type Listings } from "./listing.ts";
 import type { Pass } from "./pass.ts";
 import { surplus } from "./transfer.ts";

@@ -51,6 +51,11 @@ export function forksOfAcceptedKey(key: string): number | undefined {
   return digits === undefined ? undefined : Number.parseInt(digits, 16);
 }
 
+/** The key of the LFS object to which a receipt belongs; any other key is returned as it is. */
+export function contentKeyOf(key: string): string {
+  return forksOfAcceptedKey(key) === undefined ? key : key.slice(0, key.lastIndexOf("."));
+}
+
 /** The prefix of the records that number the forks of a repository. */
 export function forksPrefix(incarnation: PoolIncarnation): string {
   return `${incarnationPrefix(incarnation)}forks/`;

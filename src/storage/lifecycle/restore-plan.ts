@@ -4,11 +4,11 @@ import { firstMissingArtifact } from "../artifacts/check-artifact.ts";
 import type { HeldRefs, RefTables } from "../artifacts/ref-tables.ts";
 import type { ChangeDeps } from "../commit/change-repository.ts";
 import { type Base, basePastDamage } from "../commit/past-damage.ts";
-import type { PoolIncarnation } from "../lfs/lfs-keys.ts";
 import { LfsObjects } from "../lfs/lfs-objects.ts";
 import { damageError, ifDamaged } from "../records/damage-error.ts";
 import { formatOf } from "../records/formats.ts";
-import { artifactNames, type Generation, type Pack } from "../records/generation.ts";
+import type { Generation, Pack } from "../records/generation.ts";
+import { parseArtifactName } from "../records/keys.ts";
 import { needsUpgrade } from "../records/successor.ts";
 import { keptSettings } from "./kept-settings.ts";
 import { withNamedRefs } from "./named-refs.ts";
@@ -25,8 +25,8 @@ export interface RestoreTarget {
   readonly foreign?: {
     /** Without the symbolic refs. */
     readonly refs: RefStack;
-    /** Stores what the repository needs outside its generations. Called before the commit, and again after a lost race. */
-    readonly attach: (incarnation: PoolIncarnation, signal: AbortSignal) => Promise<void>;
+    /** Whether this store has the same record. */
+    readonly isInStore: boolean;
   };
 }
 
@@ -120,9 +120,11 @@ export async function prepareRestore(
 
 /** Compaction keeps every object, so packs are missing only after a prune, in another incarnation of the path, or in another store. */
 export function missingPacks(newest: Generation, { earlier, foreign }: RestoreTarget): readonly Pack[] {
-  if (!foreign && newest.repoId === earlier.repoId && newest.pruneEpoch === earlier.pruneEpoch) return [];
-  const present = artifactNames(newest.packs);
-  return earlier.packs.filter(({ pack }) => !present.has(pack.name));
+  if (foreign?.isInStore !== false && newest.repoId === earlier.repoId && newest.pruneEpoch === earlier.pruneEpoch) return [];
+  // An earlier restore has stored its copies under other names.
+  const digestOf = ({ pack }: Pack) => parseArtifactName(pack.name)?.sha256;
+  const present = new Set(newest.packs.map(digestOf));
+  return earlier.packs.filter((pack) => !present.has(digestOf(pack)));
 }
 
 function stateOf({ symbolicRefs, head, headChosen }: Generation, refs: RefStack): RefState {

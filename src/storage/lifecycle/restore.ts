@@ -5,6 +5,7 @@ import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
 import { firstMissingArtifact, hasDamageSince } from "../artifacts/check-artifact.ts";
 import { type StoredRefs, storeRefs } from "../artifacts/store-refs.ts";
 import { type ChangeDeps, changeRepository } from "../commit/change-repository.ts";
+import type { PoolIncarnation } from "../lfs/lfs-keys.ts";
 import { LfsObjects } from "../lfs/lfs-objects.ts";
 import { contentDigest, type Generation, type Pack } from "../records/generation.ts";
 import { generationLimits } from "../records/generation-codec.ts";
@@ -28,6 +29,8 @@ export interface RestoreRequest extends RestoreTarget {
   readonly actor?: string;
   /** Returns local copies of packs of the earlier generation. */
   readonly copies: (packs: readonly Pack[], signal: AbortSignal) => Promise<readonly LocalPack[]>;
+  /** Stores what the repository needs outside its generations. Called before the commit, and again after a lost race. */
+  readonly attach?: (incarnation: PoolIncarnation, signal: AbortSignal) => Promise<void>;
   /** The digest of a preview. The restore then changes exactly what that listed, or nothing. */
   readonly confirmed?: string | undefined;
 }
@@ -69,10 +72,11 @@ export async function restoreRepository(
   const scope = { ...newest, txid: randomHex(deps.random, idByteCount) };
   const startsOver =
     !names &&
-    ((await firstMissingArtifact(deps.store, newest, signal)) !== undefined || (await hasDamageSince(deps.store, newest, earlier, signal)));
+    ((await firstMissingArtifact(deps.store, newest, signal)) !== undefined ||
+      (await hasDamageSince(deps.store, newest, request.foreign ? undefined : earlier, signal)));
   const allRefs = names ? undefined : await uploadRefs({ refTables: [] }, step.wanted, scope, options, deps, signal);
   const packs = await uploadPacks(startsOver ? earlier.packs : missingPacks(newest, request), scope, request, deps, signal);
-  await request.foreign?.attach(newest, signal);
+  await request.attach?.(newest, signal);
   let isPruned = false;
   const change = async (base: Generation, limited: AbortSignal): Promise<Partial<Content> | undefined> => {
     // Objects that a prune has dropped since may be needed again, so the restore starts over.
@@ -116,7 +120,7 @@ async function recreate(
   const hasLfsObjects = !foreign && removed !== undefined && (await new LfsObjects(deps).hasAny(earlier, signal));
   const { refs: _, ...heads } = wanted;
   const content = async (scope: UploadScope, limited: AbortSignal, before: Generation | undefined) => {
-    await foreign?.attach(scope, limited);
+    await request.attach?.(scope, limited);
     return {
       ...heads,
       ...keptSettings(before, earlier),

@@ -1,7 +1,9 @@
+import type { Backup, BackupRecord } from "../backup/backup.ts";
 import type { Generation } from "../records/generation.ts";
 import { replacesContent } from "../records/generation-reader.ts";
-import { readStoredSlot, type SlotReadDeps, type StoredSlot, slotNotWritten } from "../records/stored-slot.ts";
-import { type Findings, mergeFindings, noFindings, problem, repairable } from "./findings.ts";
+import { readStoredSlot, type SlotReadDeps, type StoredSlot } from "../records/stored-slot.ts";
+import { type CheckOptions, copiedFromBackup, type Findings, mergeFindings, noFindings, problem, repairable } from "./findings.ts";
+import { rewriteSlot } from "./restore-records.ts";
 
 /** How many generations a check follows back. */
 const checkedGenerations = 1000;
@@ -17,7 +19,7 @@ export function isPlaceholder(bytes: Uint8Array): boolean {
 /** Checks that each generation before `newest` is in the store, and that the next one continues it. */
 export async function checkChain(
   newest: Generation,
-  repair: boolean,
+  { repair, backup }: CheckOptions,
   deps: SlotReadDeps,
   signal: AbortSignal,
 ): Promise<Findings & { readonly generations: number }> {
@@ -29,11 +31,27 @@ export async function checkChain(
   for (let n = newest.n - 1; n >= oldest; n--) {
     isDecided ||= later !== undefined && replacesContent(later);
     const slot = await readStoredSlot(newest.path, n, deps, signal);
-    if (slot.state !== "valid") found.push(await checkUnreadable(slot, n, later, repair, deps, signal));
+    const copy: BackupRecord | undefined = slot.state === "valid" ? undefined : await provenCopy(newest.path, n, later, backup, signal);
+    if (copy) {
+      await rewriteSlot(slot, copy.bytes, deps, signal);
+      found.push(copiedFromBackup(`generation ${n} is ${slot.state} (${slot.key})`));
+    } else if (slot.state !== "valid") found.push(await checkUnreadable(slot, n, later, repair, deps, signal));
     else if (later && !isDecided && slot.generation.digest !== later.parentDigest) found.push(diverged(n));
-    later = slot.state === "valid" ? slot.generation : undefined;
+    later = slot.state === "valid" ? slot.generation : copy?.generation;
   }
   return { ...mergeFindings(found), generations: newest.n - oldest + 1 };
+}
+
+/** The backup's record, if it is the one that the next generation continues. */
+async function provenCopy(
+  path: string,
+  n: number,
+  later: Generation | undefined,
+  backup: Backup | undefined,
+  signal: AbortSignal,
+): Promise<BackupRecord | undefined> {
+  const record = await backup?.record(path, n, signal);
+  return (later ? record?.generation.digest === later.parentDigest : backup?.isOfThisStore) ? record : undefined;
 }
 
 function diverged(n: number): Findings {
@@ -48,7 +66,7 @@ async function checkUnreadable(
   n: number,
   later: Generation | undefined,
   repair: boolean,
-  { store }: SlotReadDeps,
+  deps: SlotReadDeps,
   signal: AbortSignal,
 ): Promise<Findings> {
   if (slot.state === "damaged") {
@@ -56,8 +74,7 @@ async function checkUnreadable(
     if (isDeclaredLost) return noFindings;
   }
   return await repairable(`generation ${n} is ${slot.state} (${slot.key})`, repair, async () => {
-    if (slot.state === "damaged") await store.put(slot.key, Buffer.concat([placeholder, slot.bytes]), signal);
-    else if ((await store.createIfAbsent(slot.key, placeholder, signal)).outcome !== "created") throw slotNotWritten(slot.key);
+    await rewriteSlot(slot, slot.state === "damaged" ? Buffer.concat([placeholder, slot.bytes]) : placeholder, deps, signal);
     return "marked as lost; it cannot be restored, and later generations do not need it";
   });
 }

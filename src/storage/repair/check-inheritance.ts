@@ -4,12 +4,17 @@ import { forksPrefix, inheritanceKey } from "../lfs/lfs-keys.ts";
 import { ifDamaged } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import { RecordChain } from "../records/record-chain.ts";
-import { type Findings, noFindings, problem, repairable } from "./findings.ts";
+import { type CheckOptions, copiedFromBackup, type Findings, noFindings, problem, repairable, repairFromBackup } from "./findings.ts";
 
 /**
  * Checks a fork's list of the incarnations whose LFS objects it reads against their records of forks, from which it can be written again.
  */
-export async function checkInheritance(incarnation: Generation, repair: boolean, deps: StoreDeps, signal: AbortSignal): Promise<Findings> {
+export async function checkInheritance(
+  incarnation: Generation,
+  { repair, backup }: CheckOptions,
+  deps: StoreDeps,
+  signal: AbortSignal,
+): Promise<Findings> {
   if (incarnation.ancestors.length === 0) return noFindings;
   const stored = await readInheritance(deps.store, incarnation, signal).catch(ifDamaged(undefined));
   const derived: Ancestor[] = [];
@@ -23,9 +28,15 @@ export async function checkInheritance(incarnation: Generation, repair: boolean,
     derived.push({ repoId, fork });
     child = repoId;
   }
-  if (stored && derived.every(({ repoId, fork }, i) => stored[i]?.repoId === repoId && stored[i].fork === fork)) return noFindings;
   const damage = `the list of inherited LFS objects is missing or damaged (${inheritanceKey(incarnation)})`;
-  if (derived.length === 0) return problem(`${damage}: copy it from a backup, or delete it and push the LFS objects again`);
+  const copy = backup && (await readInheritance(backup.store, incarnation, signal).catch(ifDamaged(undefined)));
+  // The records of forks may be lost too.
+  if (copy && copy.length > Math.max(stored?.length ?? 0, derived.length)) {
+    await writeInheritance(deps.store, incarnation, copy, signal);
+    return copiedFromBackup(damage);
+  }
+  if (stored && derived.every(({ repoId, fork }, i) => stored[i]?.repoId === repoId && stored[i].fork === fork)) return noFindings;
+  if (derived.length === 0) return problem(`${damage}: ${repairFromBackup}, or delete it and push the LFS objects again`);
   return await repairable(damage, repair, async () => {
     await writeInheritance(deps.store, incarnation, derived, signal);
     return "written again";

@@ -3,8 +3,9 @@ import { newestRecordFormat } from "../records/formats.ts";
 import type { Generation } from "../records/generation.ts";
 import { encodeGeneration } from "../records/generation-codec.ts";
 import { encodeRepositoryPath } from "../records/keys.ts";
-import { readStoredSlot, type SlotReadDeps, slotNotWritten } from "../records/stored-slot.ts";
+import { readStoredSlot, type SlotReadDeps } from "../records/stored-slot.ts";
 import { type Findings, noFindings, problem, repairable } from "./findings.ts";
+import { rewriteSlot } from "./restore-records.ts";
 
 /**
  * Compares the newest generation that this node knows with its slot, which no read does: only this shows a lost newest record. Then
@@ -49,8 +50,7 @@ async function compare(known: Generation, node: string, repair: boolean, deps: S
   const bytes = reencode(known);
   if (!bytes) return next.state === "missing" ? problem(`${damage}: restore the generation before it`) : noFindings;
   return await repairable(`${damage}, and node ${node} has a copy`, repair, async () => {
-    if (slot.state === "damaged") await deps.store.put(slot.key, bytes, signal);
-    else if ((await deps.store.createIfAbsent(slot.key, bytes, signal)).outcome !== "created") throw slotNotWritten(slot.key);
+    await rewriteSlot(slot, bytes, deps, signal);
     return "uploaded";
   });
 }

@@ -1,68 +1,62 @@
 import { parseJson } from "../../base/index.ts";
-import { digestOfObject, findObject, listAll, type ObjectStore, type StoreDeps } from "../../objectstore/index.ts";
-import { readInheritance } from "../lfs/inheritance.ts";
-import { contentsPrefix, forksOfAcceptedKey, lfsLocksPrefix, lfsObjectKey } from "../lfs/lfs-keys.ts";
+import { digestOfObject, findObject, type ObjectStore, type StoreDeps } from "../../objectstore/index.ts";
+import { contentKeyOf, lfsLocksPrefix } from "../lfs/lfs-keys.ts";
+import { listReadableLfsObjects } from "../lfs/list-lfs-objects.ts";
 import { ifDamaged } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import { RecordChain } from "../records/record-chain.ts";
 import { checkInheritance } from "./check-inheritance.ts";
-import { type Findings, mergeFindings, noFindings, repairable } from "./findings.ts";
+import {
+  type CheckOptions,
+  copiedFromBackup,
+  type Findings,
+  mergeFindings,
+  noFindings,
+  notInBackup,
+  problem,
+  repairable,
+} from "./findings.ts";
 
 /** Checks a repository's own and inherited LFS objects, and its locks. Without `content`, finds only lost objects. */
-export async function checkLfs(
-  incarnation: Generation,
-  { content, repair }: { readonly content: boolean; readonly repair: boolean },
-  deps: StoreDeps,
-  signal: AbortSignal,
-): Promise<Findings> {
-  const inheritance = await checkInheritance(incarnation, repair, deps, signal);
-  const objects = { problems: await objectProblems(incarnation, content, deps.store, signal), repairs: [] };
-  return mergeFindings([inheritance, objects, await checkLocks(incarnation, repair, deps, signal)]);
+export async function checkLfs(incarnation: Generation, options: CheckOptions, deps: StoreDeps, signal: AbortSignal): Promise<Findings> {
+  const inheritance = await checkInheritance(incarnation, options, deps, signal);
+  const objects = await checkObjects(incarnation, options, deps.store, signal);
+  return mergeFindings([inheritance, objects, await checkLocks(incarnation, options.repair, deps, signal)]);
 }
 
-async function objectProblems(
-  incarnation: Generation,
-  content: boolean,
-  store: ObjectStore,
-  signal: AbortSignal,
-): Promise<readonly string[]> {
-  const { present, receipts } = await listObjects(incarnation, store, signal);
-  const problems: string[] = [];
-  for (const [oid, receipt] of receipts) {
-    if (present.has(oid)) continue;
+async function checkObjects(incarnation: Generation, options: CheckOptions, store: ObjectStore, signal: AbortSignal): Promise<Findings> {
+  const { content, backup } = options;
+  const stored = await listReadableLfsObjects(incarnation, store, signal);
+  const inBackup = backup && (await listReadableLfsObjects(incarnation, backup.store, signal));
+  const copyBack = async (oid: string, key: string) => {
+    const copy = inBackup?.contents.get(oid);
+    if (!backup || !copy) return false;
+    backup.expect(copy.sizeBytes);
+    return await backup.copy({ key: copy.key, sha256: oid }, key, signal);
+  };
+  const found: Findings[] = [];
+  const handle = async (oid: string, key: string, damage: string, remedy: string) =>
+    found.push((await copyBack(oid, key)) ? copiedFromBackup(damage) : problem(`${damage}${backup ? notInBackup : ""}: ${remedy}`));
+  for (const [oid, receipt] of stored.receipts) {
+    const key = contentKeyOf(receipt);
     // The content of a running upload may have arrived after the listing had passed its key.
-    const key = receipt.slice(0, receipt.lastIndexOf("."));
-    if (await findObject(store, key, signal)) continue;
-    problems.push(`LFS object ${oid} is lost: push it again with git lfs push --all, or delete ${receipt} from the store to give it up`);
+    if (stored.contents.has(oid) || (await findObject(store, key, signal))) continue;
+    const remedy = `push it again with git lfs push --all, or delete ${receipt} from the store to give it up`;
+    await handle(oid, key, `LFS object ${oid} is lost`, remedy);
   }
-  for (const [oid, key] of content ? present : []) {
+  for (const [oid, { key }] of content ? stored.contents : []) {
     if ((await digestOfObject(store, key, signal)) === oid) continue;
-    problems.push(`LFS object ${oid} is damaged: delete ${key} from the store and push the file again`);
+    await handle(oid, key, `LFS object ${oid} is damaged`, `delete ${key} from the store and push the file again`);
   }
-  return problems;
-}
-
-/** By object id: the key that a download reads, and a receipt which proves that the repository had the object. */
-async function listObjects(
-  incarnation: Generation,
-  store: ObjectStore,
-  signal: AbortSignal,
-): Promise<{ readonly present: ReadonlyMap<string, string>; readonly receipts: ReadonlyMap<string, string> }> {
-  const present = new Map<string, string>();
-  const receipts = new Map<string, string>();
-  const ancestors = await readInheritance(store, incarnation, signal).catch(ifDamaged([]));
-  for (const { repoId, fork } of [{ repoId: incarnation.repoId, fork: Number.POSITIVE_INFINITY }, ...ancestors]) {
-    const owner = { poolId: incarnation.poolId, repoId };
-    const keys = new Set((await listAll(store, contentsPrefix(owner), signal)).map(({ key }) => key));
-    for (const key of keys) {
-      const [oid = ""] = key.slice(key.lastIndexOf("/") + 1).split(".");
-      const forks = forksOfAcceptedKey(key);
-      if (forks === undefined ? repoId !== incarnation.repoId : forks >= fork) continue;
-      if (forks !== undefined) receipts.set(oid, key);
-      if (!present.has(oid) && keys.has(lfsObjectKey(owner, oid))) present.set(oid, lfsObjectKey(owner, oid));
-    }
+  // An object without a receipt was either lost with it, or purged.
+  const vanished = [...(inBackup?.receipts ?? [])].filter(([oid]) => !stored.receipts.has(oid) && !stored.contents.has(oid));
+  for (const [oid, receipt] of vanished) {
+    if (await backup?.predatesPurge([incarnation.poolId], signal)) break;
+    if (!(await copyBack(oid, contentKeyOf(receipt)))) continue;
+    await store.put(receipt, new Uint8Array(), signal);
+    found.push(copiedFromBackup(`LFS object ${oid} and its receipt are lost`));
   }
-  return { present, receipts };
+  return mergeFindings(found);
 }
 
 async function checkLocks(incarnation: Generation, repair: boolean, deps: StoreDeps, signal: AbortSignal): Promise<Findings> {

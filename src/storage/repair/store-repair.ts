@@ -1,5 +1,6 @@
 import { inBatches, type StoreDeps } from "../../objectstore/index.ts";
 import { artifactDamage } from "../artifacts/check-artifact.ts";
+import type { Backup } from "../backup/backup.ts";
 import type { ChangeDeps, ChangeOptions } from "../commit/change-repository.ts";
 import { isUnreadable } from "../records/damage-error.ts";
 import { formatOf } from "../records/formats.ts";
@@ -13,13 +14,8 @@ import { checkChain } from "./check-chain.ts";
 import { checkKnownRecord } from "./check-known-record.ts";
 import { checkLfs } from "./check-lfs.ts";
 import { dropOptional } from "./drop-optional.ts";
-import { type Findings, mergeFindings, problem, repairable } from "./findings.ts";
-
-export interface CheckOptions {
-  /** Whether to read each stored file of the newest generation in full. */
-  readonly content: boolean;
-  readonly repair: boolean;
-}
+import { type CheckOptions, type Findings, mergeFindings, problem, repairable, repairFromBackup } from "./findings.ts";
+import { restoreNewestRecords } from "./restore-records.ts";
 
 /** Finds and repairs damage in the store. Errors: `store_unavailable`; with `repair`, also `store_refuses_writes` and `conflict`. */
 export interface StoreRepair {
@@ -27,6 +23,8 @@ export interface StoreRepair {
   paths(signal: AbortSignal): AsyncIterable<readonly string[]>;
   /** Compares the newest generation that this node knows with the store. With `repair`, writes its record again. */
   checkKnownRecord(path: string, repair: boolean, signal: AbortSignal): Promise<Findings>;
+  /** Copies the newest records from a backup, if the store has lost or damaged them. */
+  restoreNewestRecords(path: string, backup: Backup, signal: AbortSignal): Promise<Findings>;
   /** The store's newest generation, whatever this node knows, or the problem with its record. Undefined if the path has no record. */
   storedNewest(path: string, signal: AbortSignal): Promise<Generation | Findings | undefined>;
   /** Checks the earlier records, the markers, and the LFS objects and locks of a live repository. */
@@ -54,12 +52,17 @@ export function createStoreRepair(options: ChangeOptions, deps: StoreRepairDeps)
       if (repair) deps.checkWritable();
       return await checkKnownRecord(path, { node: options.writer, repair }, deps, signal);
     },
+    async restoreNewestRecords(path, backup, signal) {
+      deps.checkWritable();
+      return await restoreNewestRecords(path, backup, deps, signal);
+    },
     storedNewest: (path, signal) => storedNewest(path, deps, signal),
-    async check(newest, { content, repair }, signal) {
+    async check(newest, checkOptions, signal) {
+      const { repair } = checkOptions;
       if (repair) deps.checkWritable();
-      const chain = await checkChain(newest, repair, deps, signal);
+      const chain = await checkChain(newest, checkOptions, deps, signal);
       const markers = await checkMarkers(newest, repair, deps, signal);
-      return { ...chain, ...mergeFindings([chain, markers, await checkLfs(newest, { content, repair }, deps, signal)]) };
+      return { ...chain, ...mergeFindings([chain, markers, await checkLfs(newest, checkOptions, deps, signal)]) };
     },
     artifactDamage: ({ poolId }, artifact, content, signal) => artifactDamage(deps.store, poolId, artifact, content, signal),
     refTableBytes: (artifact) => deps.refTables.bytesOf(artifact),
@@ -82,7 +85,7 @@ async function storedNewest(path: string, deps: SlotReadDeps, signal: AbortSigna
   const last = await readableUpTo(path, n - 1, deps, signal);
   const undo = last?.state === "live" ? `gitaly repo restore --generation ${last.n}` : "gitaly repo rm";
   return problem(
-    `the newest generation, ${n}, is ${slot.state}: unless a node has a copy, copy ${slot.key} from a backup, or give it up with ${undo}`,
+    `the newest generation, ${n}, is ${slot.state} (${slot.key}): unless a node has a copy, ${repairFromBackup}, or give it up with ${undo}`,
   );
 }
 

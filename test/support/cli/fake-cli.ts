@@ -149,6 +149,7 @@ export async function runFakeCli(
     watchDatabase: refuse("watchDatabase"),
     hasPassword,
     copyStore: refuse("a store copy"),
+    openStoreReader: refuse("a backup"),
     rebuildCatalog: refuse("rebuildCatalog"),
     runHook: refuse("a child process"),
     connect: refuse("a connection"),

@@ -100,7 +100,7 @@ export function fakeConnect(
         ...{ getRepository: unexpected, createRepositoryToken: unexpected, authenticateLargeFiles: unexpected },
         ...{ setDefaultBranch: unexpected, setSymbolicRef: unexpected, setProtection: unexpected, revokeRepositoryToken: unexpected },
         ...{ setExpiry: unexpected, setPlacement: unexpected, listGenerations: unexpected, restoreRepository: unexpected },
-        restoreGeneration: unexpected,
+        ...{ restoreGeneration: unexpected, restoreFromBackup: unexpected, repairFromBackup: unexpected },
         ...{ checkRepository: unexpected, collectGarbage: unexpected, purgeObjects: unexpected },
         ...{ listRepositories: unexpected, warmRepositories: unexpected, previewRing: unexpected, drain: unexpected },
         status: async (_, { signal }) => (statusAt ? statusAt(address, signal) : fakeStatus(new URL(address).hostname)),

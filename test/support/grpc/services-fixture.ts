@@ -278,9 +278,17 @@ export class ServicesFixture {
       setProtection: notFaked,
       removeIf: notFaked,
       previewRestore: notFaked,
+      openBackup: notFaked,
       historyPastDamage: notFaked,
       repair: {
-        ...{ checkKnownRecord: notFaked, storedNewest: notFaked, check: notFaked, artifactDamage: notFaked, upload: notFaked },
+        ...{
+          checkKnownRecord: notFaked,
+          restoreNewestRecords: notFaked,
+          storedNewest: notFaked,
+          check: notFaked,
+          artifactDamage: notFaked,
+          upload: notFaked,
+        },
         dropOptional: notFaked,
         paths: async function* () {},
         refTableBytes: () => undefined,

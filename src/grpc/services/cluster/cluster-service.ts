@@ -3,7 +3,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 import { authenticateLargeFiles } from "./authenticate-large-files.ts";
 import { bootstrap } from "./bootstrap.ts";
 import { checkCopies } from "./check-copies.ts";
-import { checkRepository } from "./check-repository.ts";
+import { checkRepository, repairFromBackup } from "./check-repository.ts";
 import { collectGarbage } from "./collect-garbage.ts";
 import { createRepositoryToken } from "./create-repository-token.ts";
 import { databaseStatus } from "./database-status.ts";
@@ -21,6 +21,7 @@ import { purgeCache } from "./purge-cache.ts";
 import { purgeObjects } from "./purge-objects.ts";
 import { recallLease } from "./recall-lease.ts";
 import { removeUnchangedRepository } from "./remove-unchanged-repository.ts";
+import { restoreFromBackup } from "./restore-from-backup.ts";
 import { restoreGeneration } from "./restore-generation.ts";
 import { restoreRepository } from "./restore-repository.ts";
 import { revokeRepositoryToken } from "./revoke-repository-token.ts";
@@ -62,7 +63,9 @@ export function clusterService(deps: ServicesDeps): ServiceHandlers {
     ListGenerations: listGenerations(deps),
     RestoreGeneration: restoreGeneration(deps),
     RestoreRepository: restoreRepository(deps),
+    RestoreFromBackup: restoreFromBackup(deps),
     CheckRepository: checkRepository(deps),
+    RepairFromBackup: repairFromBackup(deps),
     CheckCopies: checkCopies(deps),
     CollectGarbage: collectGarbage(deps),
     PurgeObjects: purgeObjects(deps),

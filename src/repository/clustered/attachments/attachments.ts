@@ -1,7 +1,19 @@
 import { text } from "node:stream/consumers";
 import { CodedError, type RepositoryName } from "../../../base/index.ts";
 import type { ObjectStore } from "../../../objectstore/index.ts";
-import { attachmentKey, digestOfBytes, type Generation, type PoolIncarnation, type RepositoryStorage } from "../../../storage/index.ts";
+import {
+  attachmentKey,
+  type Backup,
+  copiedFromBackup,
+  digestOfBytes,
+  type Findings,
+  type Generation,
+  ifDamaged,
+  mergeFindings,
+  type PoolIncarnation,
+  problem,
+  type RepositoryStorage,
+} from "../../../storage/index.ts";
 
 export interface AttachmentsDeps {
   readonly store: Pick<ObjectStore, "get" | "open" | "put" | "delete">;
@@ -12,6 +24,7 @@ export interface AttachmentsDeps {
 const replacedBy = { "custom-hooks": "SetCustomHooks", "object-pool": "DisconnectGitAlternates" } as const;
 /** The others are replaced by the next hook that runs. */
 type Kind = keyof typeof replacedBy | "hook-index" | "hook-paths";
+const lastingKinds = Object.keys(replacedBy) as Kind[];
 
 const format = "1";
 const headerPattern = new RegExp(`^${format} ([0-9a-f]{64})\n$`);
@@ -52,16 +65,36 @@ export class Attachments {
     return { value: JSON.parse(json.toString()) as T, digest };
   }
 
-  /** One line for each attachment that is damaged. */
-  async problems(incarnation: Generation, signal: AbortSignal): Promise<readonly string[]> {
-    const problems: string[] = [];
-    for (const kind of Object.keys(replacedBy) as Kind[]) {
-      await this.get(incarnation, kind, signal).catch((error: unknown) => {
+  /** Finds damaged attachments, and replaces those of which the backup has an intact copy. */
+  async check(incarnation: Generation, backup: Backup | undefined, signal: AbortSignal): Promise<Findings> {
+    const found: Findings[] = [];
+    for (const kind of lastingKinds) {
+      await this.get(incarnation, kind, signal).catch(async (error: unknown) => {
         if (!CodedError.is(error, "corrupt")) throw error;
-        problems.push(error.message);
+        const copy = backup && (await this.in(backup.store).get<object>(incarnation, kind, signal).catch(ifDamaged(undefined)));
+        if (copy) await this.put(incarnation, kind, copy.value, signal);
+        found.push(copy ? copiedFromBackup(`the repository's ${kind} object is damaged`) : problem(error.message));
       });
     }
-    return problems;
+    return mergeFindings(found);
+  }
+
+  /** Gives `to` the hooks and the pool link that `from` has in `source`, unless it has its own. Errors: `corrupt`. */
+  async inherit(source: Attachments, from: PoolIncarnation, to: PoolIncarnation, signal: AbortSignal): Promise<void> {
+    for (const kind of lastingKinds) {
+      if (await this.get(to, kind, signal).catch(ifDamaged(undefined))) continue;
+      const earlier = await source.get<object>(from, kind, signal).catch((error: unknown) => {
+        ifDamaged(undefined)(error);
+        const message = `the ${kind} object to restore is damaged; delete ${attachmentKey(from, kind)} to restore without it`;
+        throw new CodedError("corrupt", message);
+      });
+      if (earlier) await this.put(to, kind, earlier.value, signal);
+    }
+  }
+
+  /** The attachments in another store. */
+  in(store: AttachmentsDeps["store"]): Attachments {
+    return new Attachments({ ...this.#deps, store });
   }
 
   /** Reads only the digest that an attachment claims to have. Undefined if there is none. Errors: `corrupt`. */

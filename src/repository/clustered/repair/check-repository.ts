@@ -1,5 +1,5 @@
 import { CodedError } from "../../../base/index.ts";
-import { artifactsOf, type CheckOptions, type Generation, mergeFindings } from "../../../storage/index.ts";
+import { artifactsOf, type CheckOptions, type Findings, type Generation, mergeFindings } from "../../../storage/index.ts";
 import type { CheckResult } from "../../generations.ts";
 import type { Attachments } from "../attachments/attachments.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "../read/clustered-version.ts";
@@ -9,7 +9,7 @@ import { checkArtifacts, type RepairArtifactsDeps } from "./repair-artifacts.ts"
 
 export interface CheckRepositoryDeps extends ClusteredVersionDeps {
   readonly storage: RepairArtifactsDeps["storage"];
-  readonly attachments: Pick<Attachments, "problems">;
+  readonly attachments: Pick<Attachments, "check">;
   /** `self` is the name of this node. */
   readonly cluster: { readonly self: string };
   /** The other live nodes. Default: none. */
@@ -26,7 +26,7 @@ export async function checkRepository(
   const own: CopyHolder = { name: deps.cluster.self, checkCopies: (at, request, limited) => checkLocalCopies(at, request, deps, limited) };
   const nodes = new CopyHolders(path, own, deps.peers?.() ?? [], deps.clock);
   // First, because reading the repository replaces the record that a node knows.
-  const records = await nodes.checkRecords(options.repair, signal);
+  const records = await checkNewestRecords(path, options, nodes, deps, signal);
   const newest = await deps.storage.repair.storedNewest(path, signal);
   const nothingChecked = { repairedFiles: 0, generations: 0, artifacts: 0 };
   let result: CheckResult;
@@ -41,6 +41,21 @@ export async function checkRepository(
   return { ...result, problems: [...result.problems, ...nodes.failures(result.problems.length > 0)] };
 }
 
+async function checkNewestRecords(
+  path: string,
+  { repair, backup }: CheckOptions,
+  nodes: CopyHolders,
+  { storage }: CheckRepositoryDeps,
+  signal: AbortSignal,
+): Promise<Findings> {
+  const fromNodes = await nodes.checkRecords(repair, signal);
+  if (!backup) return fromNodes;
+  const fromBackup = await storage.repair.restoreNewestRecords(path, backup, signal);
+  if (fromBackup.repairs.length === 0) return mergeFindings([fromNodes, fromBackup]);
+  // The nodes catch up with the copied records, and report only what is still wrong.
+  return mergeFindings([{ ...fromNodes, problems: [] }, fromBackup, await nodes.checkRecords(repair, signal)]);
+}
+
 async function checkLive(
   newest: Generation,
   options: CheckOptions,
@@ -50,7 +65,7 @@ async function checkLive(
 ): Promise<CheckResult> {
   const checked = await deps.storage.repair.check(newest, options, signal);
   const artifacts = await checkArtifacts(newest, options, nodes, deps, signal);
-  const stored = mergeFindings([checked, artifacts, { problems: await deps.attachments.problems(newest, signal), repairs: [] }]);
+  const stored = mergeFindings([checked, artifacts, await deps.attachments.check(newest, options.backup, signal)]);
   const counts = { generations: checked.generations, artifacts: artifactsOf(newest).length };
   try {
     const { fsckFindings, repairedFiles } = await checkLocal(artifacts.generation, deps, signal);

@@ -6,11 +6,14 @@ import {
   type Artifact,
   artifactsOf,
   type CheckOptions,
+  copiedFromBackup,
   type Findings,
   type Generation,
   isOptional,
+  notInBackup,
   parseArtifactName,
   type RepositoryStorage,
+  repairFromBackup,
 } from "../../../storage/index.ts";
 import type { CopyHolders } from "./copy-holders.ts";
 
@@ -26,12 +29,12 @@ interface Damaged {
 }
 
 /**
- * Checks the store's copy of each artifact of a generation. A repair uploads a node's copy; without one, it computes an index again and
- * drops an optional file. Returns the generation that results.
+ * Checks the store's copy of each artifact of a generation. A repair uploads a node's copy; without one, it takes the backup's, or else
+ * computes an index again and drops an optional file. Returns the generation that results.
  */
 export async function checkArtifacts(
   newest: Generation,
-  { content, repair }: CheckOptions,
+  { content, repair, backup }: CheckOptions,
   nodes: CopyHolders,
   deps: RepairArtifactsDeps,
   signal: AbortSignal,
@@ -51,7 +54,9 @@ export async function checkArtifacts(
     const holder = holders.get(artifact.name);
     const line = `${damage}, and ${holder === undefined ? "no node" : `node ${holder}`} has a copy`;
     const pack = newest.packs.find(({ index }) => index.name === artifact.name)?.pack;
-    if (holder === undefined && !pack && !isOptional(artifact)) problems.push(`${line}: ${lastResort}`);
+    const unrepaired = `${line}${backup ? `${notInBackup}: ` : `: ${repairFromBackup}, or `}${lastResort}`;
+    if (holder === undefined && (await backup?.copyArtifact(newest, artifact, signal))) repairs.push(...copiedFromBackup(line).repairs);
+    else if (holder === undefined && !pack && !isOptional(artifact)) problems.push(unrepaired);
     else if (!repair) problems.push(`${line}: run with --repair`);
     else if (holder !== undefined) {
       if (await store.artifactDamage(newest, artifact, true, signal)) problems.push(`${line}, but the upload did not repair it`);
@@ -60,7 +65,7 @@ export async function checkArtifacts(
       dropped.push(artifact);
       repairs.push(`${line}: dropped, since it only speeds up reads`);
     } else if (await rebuildIndex(newest, pack, artifact, deps, signal)) repairs.push(`${line}: computed from its pack`);
-    else problems.push(`${line}: ${lastResort}`);
+    else problems.push(unrepaired);
   }
   const generation = dropped.length > 0 ? await store.dropOptional(newest, dropped, signal) : newest;
   // Lets the nodes evict their copies again.
@@ -68,7 +73,7 @@ export async function checkArtifacts(
   return { problems, repairs, generation };
 }
 
-const lastResort = "copy it from a backup, or delete it and restore a generation that does not need it";
+const lastResort = "delete it and restore a generation that does not need it";
 
 /** False if the pack is lost too, or if git computes other bytes than the index had. */
 async function rebuildIndex(

@@ -42,6 +42,10 @@ import type { RecallLeaseRequest as _gitaly_gossip_v1_RecallLeaseRequest, Recall
 import type { RecallLeaseResponse as _gitaly_gossip_v1_RecallLeaseResponse, RecallLeaseResponse__Output as _gitaly_gossip_v1_RecallLeaseResponse__Output } from '../../gitaly_gossip/v1/RecallLeaseResponse.ts';
 import type { RemoveUnchangedRepositoryRequest as _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, RemoveUnchangedRepositoryRequest__Output as _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output } from '../../gitaly_gossip/v1/RemoveUnchangedRepositoryRequest.ts';
 import type { RemoveUnchangedRepositoryResponse as _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse, RemoveUnchangedRepositoryResponse__Output as _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output } from '../../gitaly_gossip/v1/RemoveUnchangedRepositoryResponse.ts';
+import type { RepairFromBackupRequest as _gitaly_gossip_v1_RepairFromBackupRequest, RepairFromBackupRequest__Output as _gitaly_gossip_v1_RepairFromBackupRequest__Output } from '../../gitaly_gossip/v1/RepairFromBackupRequest.ts';
+import type { RepairFromBackupResponse as _gitaly_gossip_v1_RepairFromBackupResponse, RepairFromBackupResponse__Output as _gitaly_gossip_v1_RepairFromBackupResponse__Output } from '../../gitaly_gossip/v1/RepairFromBackupResponse.ts';
+import type { RestoreFromBackupRequest as _gitaly_gossip_v1_RestoreFromBackupRequest, RestoreFromBackupRequest__Output as _gitaly_gossip_v1_RestoreFromBackupRequest__Output } from '../../gitaly_gossip/v1/RestoreFromBackupRequest.ts';
+import type { RestoreFromBackupResponse as _gitaly_gossip_v1_RestoreFromBackupResponse, RestoreFromBackupResponse__Output as _gitaly_gossip_v1_RestoreFromBackupResponse__Output } from '../../gitaly_gossip/v1/RestoreFromBackupResponse.ts';
 import type { RestoreGenerationRequest as _gitaly_gossip_v1_RestoreGenerationRequest, RestoreGenerationRequest__Output as _gitaly_gossip_v1_RestoreGenerationRequest__Output } from '../../gitaly_gossip/v1/RestoreGenerationRequest.ts';
 import type { RestoreGenerationResponse as _gitaly_gossip_v1_RestoreGenerationResponse, RestoreGenerationResponse__Output as _gitaly_gossip_v1_RestoreGenerationResponse__Output } from '../../gitaly_gossip/v1/RestoreGenerationResponse.ts';
 import type { RestoreRepositoryRequest as _gitaly_gossip_v1_RestoreRepositoryRequest, RestoreRepositoryRequest__Output as _gitaly_gossip_v1_RestoreRepositoryRequest__Output } from '../../gitaly_gossip/v1/RestoreRepositoryRequest.ts';
@@ -234,6 +238,16 @@ export interface ClusterServiceClient extends grpc.Client {
   removeUnchangedRepository(argument: _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>): grpc.ClientUnaryCall;
   removeUnchangedRepository(argument: _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>): grpc.ClientUnaryCall;
   
+  RepairFromBackup(metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientDuplexStream<_gitaly_gossip_v1_RepairFromBackupRequest, _gitaly_gossip_v1_RepairFromBackupResponse__Output>;
+  RepairFromBackup(options?: grpc.CallOptions): grpc.ClientDuplexStream<_gitaly_gossip_v1_RepairFromBackupRequest, _gitaly_gossip_v1_RepairFromBackupResponse__Output>;
+  repairFromBackup(metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientDuplexStream<_gitaly_gossip_v1_RepairFromBackupRequest, _gitaly_gossip_v1_RepairFromBackupResponse__Output>;
+  repairFromBackup(options?: grpc.CallOptions): grpc.ClientDuplexStream<_gitaly_gossip_v1_RepairFromBackupRequest, _gitaly_gossip_v1_RepairFromBackupResponse__Output>;
+  
+  RestoreFromBackup(metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientDuplexStream<_gitaly_gossip_v1_RestoreFromBackupRequest, _gitaly_gossip_v1_RestoreFromBackupResponse__Output>;
+  RestoreFromBackup(options?: grpc.CallOptions): grpc.ClientDuplexStream<_gitaly_gossip_v1_RestoreFromBackupRequest, _gitaly_gossip_v1_RestoreFromBackupResponse__Output>;
+  restoreFromBackup(metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientDuplexStream<_gitaly_gossip_v1_RestoreFromBackupRequest, _gitaly_gossip_v1_RestoreFromBackupResponse__Output>;
+  restoreFromBackup(options?: grpc.CallOptions): grpc.ClientDuplexStream<_gitaly_gossip_v1_RestoreFromBackupRequest, _gitaly_gossip_v1_RestoreFromBackupResponse__Output>;
+  
   RestoreGeneration(argument: _gitaly_gossip_v1_RestoreGenerationRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreGenerationResponse__Output>): grpc.ClientUnaryCall;
   RestoreGeneration(argument: _gitaly_gossip_v1_RestoreGenerationRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreGenerationResponse__Output>): grpc.ClientUnaryCall;
   RestoreGeneration(argument: _gitaly_gossip_v1_RestoreGenerationRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreGenerationResponse__Output>): grpc.ClientUnaryCall;
@@ -386,6 +400,10 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
   
   RemoveUnchangedRepository: grpc.handleUnaryCall<_gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output, _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse>;
   
+  RepairFromBackup: grpc.handleBidiStreamingCall<_gitaly_gossip_v1_RepairFromBackupRequest__Output, _gitaly_gossip_v1_RepairFromBackupResponse>;
+  
+  RestoreFromBackup: grpc.handleBidiStreamingCall<_gitaly_gossip_v1_RestoreFromBackupRequest__Output, _gitaly_gossip_v1_RestoreFromBackupResponse>;
+  
   RestoreGeneration: grpc.handleUnaryCall<_gitaly_gossip_v1_RestoreGenerationRequest__Output, _gitaly_gossip_v1_RestoreGenerationResponse>;
   
   RestoreRepository: grpc.handleUnaryCall<_gitaly_gossip_v1_RestoreRepositoryRequest__Output, _gitaly_gossip_v1_RestoreRepositoryResponse>;
@@ -435,6 +453,8 @@ export interface ClusterServiceDefinition extends grpc.ServiceDefinition {
   PurgeObjects: MethodDefinition<_gitaly_gossip_v1_PurgeObjectsRequest, _gitaly_gossip_v1_PurgeObjectsResponse, _gitaly_gossip_v1_PurgeObjectsRequest__Output, _gitaly_gossip_v1_PurgeObjectsResponse__Output>
   RecallLease: MethodDefinition<_gitaly_gossip_v1_RecallLeaseRequest, _gitaly_gossip_v1_RecallLeaseResponse, _gitaly_gossip_v1_RecallLeaseRequest__Output, _gitaly_gossip_v1_RecallLeaseResponse__Output>
   RemoveUnchangedRepository: MethodDefinition<_gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse, _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output, _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>
+  RepairFromBackup: MethodDefinition<_gitaly_gossip_v1_RepairFromBackupRequest, _gitaly_gossip_v1_RepairFromBackupResponse, _gitaly_gossip_v1_RepairFromBackupRequest__Output, _gitaly_gossip_v1_RepairFromBackupResponse__Output>
+  RestoreFromBackup: MethodDefinition<_gitaly_gossip_v1_RestoreFromBackupRequest, _gitaly_gossip_v1_RestoreFromBackupResponse, _gitaly_gossip_v1_RestoreFromBackupRequest__Output, _gitaly_gossip_v1_RestoreFromBackupResponse__Output>
   RestoreGeneration: MethodDefinition<_gitaly_gossip_v1_RestoreGenerationRequest, _gitaly_gossip_v1_RestoreGenerationResponse, _gitaly_gossip_v1_RestoreGenerationRequest__Output, _gitaly_gossip_v1_RestoreGenerationResponse__Output>
   RestoreRepository: MethodDefinition<_gitaly_gossip_v1_RestoreRepositoryRequest, _gitaly_gossip_v1_RestoreRepositoryResponse, _gitaly_gossip_v1_RestoreRepositoryRequest__Output, _gitaly_gossip_v1_RestoreRepositoryResponse__Output>
   RevokeRepositoryToken: MethodDefinition<_gitaly_gossip_v1_RevokeRepositoryTokenRequest, _gitaly_gossip_v1_RevokeRepositoryTokenResponse, _gitaly_gossip_v1_RevokeRepositoryTokenRequest__Output, _gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>

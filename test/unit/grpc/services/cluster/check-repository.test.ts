@@ -10,6 +10,7 @@ function storeHas(fixture: ServicesFixture, problems: string[]) {
   const repair: StoreRepair = {
     paths: async function* () {},
     checkKnownRecord: async () => ({ problems: [], repairs: [] }),
+    restoreNewestRecords: () => Promise.reject(new Error("there is no backup")),
     storedNewest: async (path) => fixture.repositories.get(path)?.generation,
     check: async () => ({ problems, repairs: [], generations: 7 }),
     artifactDamage: async () => undefined,
