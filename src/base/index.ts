@@ -48,7 +48,7 @@ export { decodeUrlPart, standardPostgresUrl } from "./postgres-url.ts";
 export { identifyProcess, isRunning, type ProcessIdentity } from "./process-identity.ts";
 export { quarantineHolder, quarantinePath } from "./quarantine-path.ts";
 export { type Random, randomHex, shuffle, systemRandom } from "./random.ts";
-export { parseRefArgument, refArgument, restoreCommand } from "./ref-argument.ts";
+export { parseRefArgument, refArgument, undoCommand } from "./ref-argument.ts";
 export { checkRelativePath } from "./relative-path.ts";
 export {
   checkRepositoryId,

@@ -2,10 +2,13 @@ import type { Command } from "commander";
 import { configFileVariable } from "../base/index.ts";
 import type { CliClientConfig, CliDeps, CliIo } from "./context.ts";
 
+/** Where a node listens unless it is configured otherwise. */
+export const defaultAddr = "http://127.0.0.1:8075";
+
 /** The options of every command that calls a node. */
 export function addAddrOptions(command: Command): Command {
   return command
-    .option("--addr <url>", "node address: http://HOST[:PORT], https://HOST[:PORT] or unix:PATH", "http://127.0.0.1:8075")
+    .option("--addr <url>", "node address: http://HOST[:PORT], https://HOST[:PORT] or unix:PATH", defaultAddr)
     .option("--token-file <file>", "file with the cluster's token (default: GITALY_AUTH_TOKEN, else that in GITALY_CONFIG_FILE)")
     .option("--ca-file <file>", "CA bundle that verifies the node's certificate (default: GITALY_TLS_CA_PATH, else the system's)")
     .option("--json", "print JSON");

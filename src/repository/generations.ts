@@ -22,6 +22,10 @@ export interface RepositoryChange {
   readonly writtenAtMs: number;
   /** At most 100. Undefined if the refs of that time were collected, so that the generation cannot be restored either. */
   readonly refs: readonly MovedRef[] | undefined;
+  /** Whether a ref that is not listed may have been moved or deleted. */
+  readonly omitsLosses?: boolean | undefined;
+  /** The generation that has the old values of `refs`. Undefined if the repository begins with this change. */
+  readonly previous?: number | undefined;
 }
 
 /** What to restore, and how. */

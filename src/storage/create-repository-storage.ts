@@ -48,6 +48,7 @@ import {
   settingsChange,
 } from "./lifecycle/lifecycle.ts";
 import { removePastDamage } from "./lifecycle/remove-past-damage.ts";
+import { repeatRecord } from "./lifecycle/repeat-record.ts";
 import { type Restored, type RestoreRequest, restoreRepository } from "./lifecycle/restore.ts";
 import { previewRestore, type RestorePlan, type RestoreTarget } from "./lifecycle/restore-plan.ts";
 import type { StorePurge } from "./purge/store-purge.ts";
@@ -271,7 +272,7 @@ class StoreRepositoryStorage implements AsyncDisposable {
 
   /** Changes the protected branches. Errors: those of `changedProtection`, `repository_not_found`, `store_refuses_writes`, `outcome_unknown`. */
   setProtection(path: string, change: ProtectionChange, signal: AbortSignal): Promise<Generation> {
-    return this.#change(path, () => protectionChange(change), signal);
+    return this.#changeRules(path, protectionChange(change), signal);
   }
 
   /** Changes when the repository expires; 0 means never. Errors: `repository_not_found`, `store_refuses_writes`, `outcome_unknown`. */
@@ -283,7 +284,7 @@ class StoreRepositoryStorage implements AsyncDisposable {
    * Changes the operator's settings; omitted ones are unchanged. Errors: `repository_not_found`, `store_refuses_writes`, `outcome_unknown`.
    */
   changeSettings(path: string, settings: Partial<Generation["settings"]>, signal: AbortSignal): Promise<Generation> {
-    return this.#change(path, () => settingsChange(settings), signal);
+    return this.#changeRules(path, settingsChange(settings), signal);
   }
 
   /** Works even if the newest record is damaged. Errors: `repository_not_found`, `store_refuses_writes`, `outcome_unknown`. */
@@ -329,7 +330,11 @@ class StoreRepositoryStorage implements AsyncDisposable {
    * Errors: those of `restoreRepository`; `store_refuses_writes`, `outcome_unknown`.
    */
   restore(request: RestoreRequest, signal: AbortSignal): Promise<Restored> {
-    return this.#write(request.path, signal, (linked) => restoreRepository(request, this.#options, this.#deps, linked));
+    return this.#write(request.path, signal, async (linked) => {
+      const restored = await restoreRepository(request, this.#options, this.#deps, linked);
+      if (restored.plan.addedProtection.length > 0) await this.#repeat(restored.generation, linked);
+      return restored;
+    });
   }
 
   /** What `restore` would change now. Errors: those of `restore`. */
@@ -463,6 +468,19 @@ class StoreRepositoryStorage implements AsyncDisposable {
   async #change(path: string, plan: () => SimpleChange, signal: AbortSignal): Promise<Generation> {
     const change = (linked: AbortSignal) => changeRepository({ path, ...plan() }, this.#options, this.#deps, linked);
     return (await this.#write(path, signal, change)).generation;
+  }
+
+  /** For the protection and the placement, which must survive damage to one record. */
+  #changeRules(path: string, change: SimpleChange, signal: AbortSignal): Promise<Generation> {
+    return this.#write(path, signal, async (linked) => {
+      const { generation, written } = await changeRepository({ path, ...change }, this.#options, this.#deps, linked);
+      if (written) await this.#repeat(generation, linked);
+      return generation;
+    });
+  }
+
+  async #repeat(generation: Generation, signal: AbortSignal): Promise<void> {
+    if (this.#writableFormat() >= formatOf.leases) await repeatRecord(generation, this.#options, this.#deps, signal);
   }
 
   /** Runs a change to one repository. It is aborted when the storage closes. */

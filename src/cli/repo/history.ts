@@ -1,14 +1,25 @@
+import { shellQuote, undoCommand } from "../../base/index.ts";
+import type { _gitaly_gossip_v1_ListGenerationsResponse_Change__Output as Change } from "../../proto/gen/gitaly_gossip/v1/ListGenerationsResponse.ts";
+import { defaultAddr } from "../addr-options.ts";
 import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatJson, formatTable } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { type RepoOptions, withRepository } from "./storage.ts";
-import { loadTextDecoders } from "./text-decoders.ts";
+import { loadTextDecoders, type TextDecoders } from "./text-decoders.ts";
 
 /** Options of `repo history`. */
 export interface HistoryOptions extends RepoOptions {
   readonly limit: string;
   readonly from?: string;
+}
+
+interface FormattedRef {
+  readonly name: string;
+  readonly old: string | null;
+  readonly new: string | null;
+  /** Null if the node could not tell. */
+  readonly forced: boolean | null;
 }
 
 interface FormattedChange {
@@ -18,7 +29,9 @@ interface FormattedChange {
   readonly actor: string;
   readonly node: string;
   /** Null if that generation's refs were garbage-collected. */
-  readonly refs: readonly { readonly name: string; readonly old: string | null; readonly new: string | null }[] | null;
+  readonly refs: readonly FormattedRef[] | null;
+  /** The command that undoes its force-pushes and deletions. */
+  readonly undo: string | null;
 }
 
 /** Prints who changed a repository, what, when, and on which node; the newest change first. */
@@ -31,13 +44,8 @@ export async function runRepoHistory(path: string, options: HistoryOptions, cont
   const decode = await loadTextDecoders();
   const changes = await withRepository(relativePath, options, context, async ({ client, repository, signal }) => {
     const found: FormattedChange[] = [];
-    const request = { repository, limit, from };
-    for await (const page of client.cluster.listGenerations(request, { signal })) {
-      for (const { generation, writtenAtMs, kind, actor, node, refs, collected } of page.changes) {
-        const moved = refs.map(({ name, oldOid, newOid }) => ({ name: decode.name(name), old: oldOid || null, new: newOid || null }));
-        const time = new Date(Number(writtenAtMs)).toISOString();
-        found.push({ generation: Number(generation), time, kind, actor, node, refs: collected ? null : moved });
-      }
+    for await (const page of client.cluster.listGenerations({ repository, limit, from, withMoves: true }, { signal })) {
+      found.push(...page.changes.map((change) => formatChange(relativePath, change, options, decode)));
     }
     return found;
   });
@@ -47,23 +55,52 @@ export async function runRepoHistory(path: string, options: HistoryOptions, cont
       kind === "damaged" ? [generation, "", kind, "", "", "cannot be restored"] : [generation, time, kind, actor, node, describe(refs)],
     );
     context.io.stdout(formatTable(["GENERATION", "TIME", "CHANGE", "USER", "NODE", "REFS"], rows));
+    const undos = changes.flatMap(({ generation, undo }) => (undo === null ? [] : [`to undo ${generation}: ${undo}\n`]));
+    if (undos.length > 0) context.io.stdout(`\n${undos.join("")}`);
   }
   return 0;
+}
+
+function formatChange(path: string, change: Change, options: HistoryOptions, decode: TextDecoders): FormattedChange {
+  const { generation, writtenAtMs, kind, actor, node, collected, omitsLosses } = change;
+  const refs = change.refs.map(({ name, oldOid, newOid, move }) => ({
+    name: decode.name(name),
+    old: oldOid || null,
+    new: newOid || null,
+    forced: oldOid && newOid && move === "REF_MOVE_UNSPECIFIED" ? null : move === "REF_MOVE_FORCED",
+  }));
+  const lost = change.refs.filter(({ newOid, move }) => !newOid || move === "REF_MOVE_FORCED").map(({ name }) => name.toString("latin1"));
+  const undo = undoCommand(path, { kind, previous: Number(change.previousGeneration), lost, omitsLosses }, nodeFlags(options)) ?? null;
+  const time = new Date(Number(writtenAtMs)).toISOString();
+  return { generation: Number(generation), time, kind, actor, node, refs: collected ? null : refs, undo };
+}
+
+/** So that a copied command reaches the same cluster. */
+function nodeFlags({ addr, tokenFile, caFile }: HistoryOptions): string[] {
+  const flags = { "--addr": addr === defaultAddr ? undefined : addr, "--token-file": tokenFile, "--ca-file": caFile };
+  return Object.entries(flags).flatMap(([flag, value]) => (value === undefined ? [] : [`${flag} ${shellQuote(value)}`]));
 }
 
 /** ListGenerations names no more refs of one change. */
 const maxListedRefs = 100;
 
+/** Names one ref: a force-pushed or deleted one, if there is any. */
 function describe(refs: FormattedChange["refs"]): string {
   if (refs === null) return "no longer retained";
-  const short = (oid: string | null) => oid?.slice(0, 10);
-  const [first, ...more] = refs.map((ref) => {
-    const name = ref.name.replace(/^refs\/(heads|tags)\//, "");
-    if (ref.new === null) return `${name} deleted (was ${short(ref.old)})`;
-    return ref.old === null ? `${name} created at ${short(ref.new)}` : `${name} ${short(ref.old)}..${short(ref.new)}`;
-  });
-  if (more.length === 0) return first ?? "";
-  return `${first} and ${refs.length < maxListedRefs ? "" : "at least "}${more.length} more`;
+  const first =
+    refs.find(({ forced }) => forced) ?? refs.find((ref) => ref.new === null) ?? refs.find(({ forced }) => forced === null) ?? refs[0];
+  if (!first) return "";
+  return refs.length === 1
+    ? describeRef(first)
+    : `${describeRef(first)} and ${refs.length < maxListedRefs ? "" : "at least "}${refs.length - 1} more`;
+}
+
+function describeRef(ref: FormattedRef): string {
+  const [old, now] = [ref.old?.slice(0, 10), ref.new?.slice(0, 10)];
+  const name = ref.name.replace(/^refs\/(heads|tags)\//, "");
+  if (now === undefined) return `${name} deleted (was ${old})`;
+  if (old === undefined) return `${name} created at ${now}`;
+  return `${name} ${old}..${now}${ref.forced === null ? " (unknown if forced)" : ref.forced ? " (force-pushed)" : ""}`;
 }
 
 function parsePositiveInteger(flag: string, text: string): number {

@@ -90,7 +90,8 @@ function formatPreview(preview: Preview): string {
     `deletions: ${deleted}, moves: ${moved}, creations: ${created}`,
     preview.createsRepository && "the repository does not exist, and is created",
     preview.addedProtection.length > 0 && `also protected: ${plain(preview.addedProtection.map(refText).join(" "))}`,
-    preview.pastDamage && "the newest generation is unreadable: what it changed is lost, and may be missing from this list",
+    preview.pastDamage &&
+      "the newest generation is unreadable: what it changed is lost, and may be missing from this list; check the settings with gitaly repo info",
   ];
   const table = rows.length === 0 ? "" : formatTable(["CHANGE", "REF", "FROM", "TO"], rows);
   return `${table}${lines.filter(Boolean).join("\n")}\n`;

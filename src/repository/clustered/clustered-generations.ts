@@ -172,10 +172,20 @@ export class ClusteredGenerations implements Generations {
 function changeOf(entry: HistoryEntry | UnreadableEntry): RepositoryChange {
   if ("unreadable" in entry)
     return { generation: entry.unreadable, repoId: undefined, kind: "damaged", actor: "", node: "", writtenAtMs: 0, refs: undefined };
-  const { generation, changes } = entry;
+  const { generation, changes, omitsLosses, previous } = entry;
   const { n, repoId, change, writer, writtenAtMs } = generation;
   const refs = changes?.map(({ name, before, after }) => ({ name, oldOid: before?.oid, newOid: after?.oid }));
-  return { generation: n, repoId, kind: change?.kind ?? "", actor: change?.actor ?? "", node: writer, writtenAtMs, refs };
+  return {
+    generation: n,
+    repoId,
+    kind: change?.kind ?? "",
+    actor: change?.actor ?? "",
+    node: writer,
+    writtenAtMs,
+    refs,
+    omitsLosses,
+    previous,
+  };
 }
 
 /** Garbage collection has deleted what the generation needs, unless the store lost it. */

@@ -1,4 +1,5 @@
 import { CodedError, type Random, randomHex } from "../../base/index.ts";
+import { isBranchPattern, maxProtectedBranches, type ProtectedBranches } from "../../refs/index.ts";
 import type { ReadLeases } from "../leases/read-leases.ts";
 import { firstGeneration } from "../records/first-generation.ts";
 import type { Generation } from "../records/generation.ts";
@@ -41,7 +42,8 @@ export async function basePastDamage(
     const last = (await readableUpTo(path, n - 1, deps, signal)) ?? unknownIncarnation(path, deps.random);
     // The damaged record may be a removal. An incarnation with a tombstone must not continue, since collectors delete its files.
     const hasEnded = await findMarker(deps.store, tombstonesPrefix(last.poolId), last.repoId, signal);
-    const generation = standIn(hasEnded ? { ...last, state: "deleted" } : last, n, slot.digest);
+    const protectedBranches = withLegiblePatterns(last.protectedBranches, slot.bytes);
+    const generation = standIn({ ...last, protectedBranches, ...(hasEnded && { state: "deleted" }) }, n, slot.digest);
     return { generation: deps.leases.withPossibleHolders(generation), isStandIn: true, lastReadable: last };
   }
 }
@@ -62,6 +64,23 @@ function standIn(last: Generation, n: number, digest: string): Generation {
     // Above that of any real record, so that whoever read one checks its objects again.
     pruneEpoch: last.pruneEpoch + unreadable + 1,
   };
+}
+
+/** The tag of the field `protected_branches`. */
+const patternTag = Buffer.from([0xea, 0x01]);
+
+/** Adds the patterns that can still be read in a damaged record, which may be the only one that has them. See also `repeatRecord`. */
+function withLegiblePatterns(known: ProtectedBranches, damaged: Uint8Array): ProtectedBranches {
+  const bytes = Buffer.from(damaged.buffer, damaged.byteOffset, damaged.length);
+  const patterns = new Set(known);
+  for (let at = bytes.indexOf(patternTag); at >= 0 && patterns.size < maxProtectedBranches; at = bytes.indexOf(patternTag, at + 1)) {
+    // The length is a varint of one or two bytes.
+    const [low = 0, high = 0] = bytes.subarray(at + 2, at + 4);
+    const [start, length] = low < 0x80 ? [at + 3, low] : [at + 4, low - 0x80 + (high << 7)];
+    const pattern = bytes.toString("latin1", start, start + length);
+    if (pattern.length === length && isBranchPattern(pattern)) patterns.add(pattern);
+  }
+  return [...patterns].sort();
 }
 
 function unknownIncarnation(path: string, random: Random): Generation {

@@ -1,16 +1,24 @@
 import { CodedError, runInSlices } from "../../base/index.ts";
-import { emptyRefTable, type RefChange, RefStack } from "../../refs/index.ts";
+import type { RefChange } from "../../refs/index.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import { damageError, ifDamaged } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import { encodeRepositoryPath } from "../records/keys.ts";
 import { readableUpTo, type SlotReadDeps } from "../records/stored-slot.ts";
+import { noRefs } from "./ref-differences.ts";
 
 /** One generation of a repository, with what its transaction did to the refs. */
 export interface HistoryEntry {
   readonly generation: Generation;
-  /** The first 100 refs that changed. Undefined if the refs of a generation were collected or are damaged. */
+  /**
+   * At most 100 of the refs that changed, by name. Moves are chosen first, then deletions. Undefined if the refs of a generation were
+   * collected or are damaged.
+   */
   readonly changes: readonly RefChange[] | undefined;
+  /** Whether a ref that is not listed may have been moved or deleted. Default false. */
+  readonly omitsLosses?: boolean;
+  /** The generation that `changes` start from. Undefined if the repository begins here. */
+  readonly previous?: number | undefined;
 }
 
 /** A generation whose record is damaged or lost. */
@@ -21,6 +29,8 @@ export interface UnreadableEntry {
 type HistoryDeps = SlotReadDeps & { readonly refTables: RefTables };
 
 const maxChanges = 100;
+/** So that a page of the history does not read all refs of a large repository. */
+const maxComparedChanges = 10_000;
 
 export interface HistoryRequest {
   /** The newest generation to read. Default: the repository's newest. */
@@ -61,26 +71,36 @@ export async function readHistoryPastDamage(
     if (generation?.n === n) {
       const before = await readableUpTo(path, n - 1, deps, signal);
       const isSkipped = skipsLeaseRecords && generation.sameAs !== undefined;
-      if (!isSkipped) entries.push({ generation, changes: await refChanges(before, generation, refTables, signal) });
+      if (!isSkipped) entries.push(await entryOf(before?.repoId === generation.repoId ? before : undefined, generation, refTables, signal));
       generation = before;
     } else entries.push({ unreadable: n });
   }
   return entries;
 }
 
-async function refChanges(
+async function entryOf(
   before: Generation | undefined,
-  after: Generation,
+  generation: Generation,
   refTables: RefTables,
   signal: AbortSignal,
-): Promise<readonly RefChange[] | undefined> {
+): Promise<HistoryEntry> {
   try {
-    using refs = await refTables.hold(after, signal);
-    using old = before?.repoId === after.repoId ? await refTables.hold(before, signal) : undefined;
-    const none = RefStack.of(emptyRefTable(after.objectFormat), after.objectFormat);
-    return await runInSlices(refs.resolved.changesSince(old?.resolved ?? none, maxChanges), signal);
+    using refs = await refTables.hold(generation, signal);
+    using old = before && (await refTables.hold(before, signal));
+    const steps = refs.resolved.changesSince(old?.resolved ?? noRefs(generation.objectFormat), old ? maxComparedChanges : maxChanges);
+    const all = await runInSlices(steps, signal);
+    const rank = (change: RefChange) => (change.before ? (change.after ? 0 : 1) : 2);
+    const ranked = all.toSorted((a, b) => rank(a) - rank(b));
+    const listed = new Set(ranked.slice(0, maxChanges));
+    const omitsLosses = all.length === maxComparedChanges || ranked[maxChanges]?.before !== undefined;
+    return {
+      generation,
+      changes: all.filter((change) => listed.has(change)),
+      omitsLosses,
+      previous: before?.state === "live" ? before.n : undefined,
+    };
   } catch (error) {
-    if (CodedError.is(error, "artifact_missing") || CodedError.is(error, "corrupt")) return undefined;
+    if (CodedError.is(error, "artifact_missing") || CodedError.is(error, "corrupt")) return { generation, changes: undefined };
     throw error;
   }
 }

@@ -41,8 +41,6 @@ export interface Restored {
   readonly plan: RestorePlan;
 }
 
-const kind = "restore";
-
 /**
  * Restores the refs and HEAD of an earlier generation, or the named refs, in a new generation. Newer objects stay until they are pruned. If
  * the repository was removed, recreates it. If the newest record is damaged or references lost or damaged files, keeps only copies of the
@@ -93,6 +91,8 @@ export async function restoreRepository(
     const objects = startsOver ? { packs, commitGraph: undefined, pruneEpoch: base.pruneEpoch + 1 } : { packs: [...base.packs, ...packs] };
     return { ...stored, ...heads, ...step.kept, ...objects };
   };
+  // Readers take "restore" for a record that does not depend on the one before it.
+  const kind = names ? "restore refs" : "restore";
   const { generation } = await changeRepository(
     { path, kind, actor, incarnation: newest, pastDamage: !names, change },
     options,
@@ -131,7 +131,12 @@ async function recreate(
   };
   // LFS objects stay where they are, so the repository returns to its pool.
   const poolId = hasLfsObjects ? { poolId: earlier.poolId } : {};
-  return await beginIncarnation({ path, kind, actor, objectFormat: earlier.objectFormat, content, ...poolId }, options, deps, signal);
+  return await beginIncarnation(
+    { path, kind: "restore", actor, objectFormat: earlier.objectFormat, content, ...poolId },
+    options,
+    deps,
+    signal,
+  );
 }
 
 /** Lets a restored repository read the LFS objects of the removed one, which a collector keeps as long as its generations. */

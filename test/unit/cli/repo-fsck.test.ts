@@ -16,7 +16,21 @@ function run(line: string, paths: readonly string[] = []) {
     },
     async *listGenerations({ repository }) {
       if (repository?.relativePath !== "removed") throw notFound;
-      yield { changes: [{ generation: "2", kind: "remove", actor: "", node: "", writtenAtMs: "0", refs: [], collected: false }] };
+      yield {
+        changes: [
+          {
+            generation: "2",
+            kind: "remove",
+            actor: "",
+            node: "",
+            writtenAtMs: "0",
+            refs: [],
+            collected: false,
+            previousGeneration: "0",
+            omitsLosses: false,
+          },
+        ],
+      };
     },
     async checkRepository({ repository, repair }) {
       clock.advance(6000);

@@ -141,3 +141,12 @@ test("past a damaged newest record, only all refs can be restored, and the previ
   const named = cold.restore({ path, earlier, names: ["main"], copies: async () => [] }, neverAborted);
   await expect(named).rejects.toThrow("restore all refs");
 });
+
+test("the history lists a move among many creations, and says when it omits a deletion", async () => {
+  const many = (values: string) => Array.from({ length: 150 }, (_, i) => `b${i} ${values}`);
+  const { storage, pushNow } = await scene(["main 0 1"], [...many("0 1"), "main 1 2"]);
+  await pushNow(many("1 0"));
+  const [deletions, creations] = await storage.history(path, { limit: 2 }, neverAborted);
+  expect([creations?.changes?.at(-1)?.name, creations?.omitsLosses, creations?.previous]).toEqual([head("main"), false, 2]);
+  expect([deletions?.changes?.length, deletions?.omitsLosses]).toEqual([100, true]);
+});

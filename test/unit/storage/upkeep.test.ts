@@ -224,7 +224,8 @@ test("an operator's settings stay through pushes and other settings, and count a
   await storage.setHead("a", "refs/heads/dev", neverAborted);
   const second = await storage.changeSettings("a", { placement: "only eu" }, neverAborted);
   expect(second.settings).toEqual({ replicas: 3, placement: "only eu" });
-  expect((await storage.changeSettings("a", { replicas: 3 }, neverAborted)).n).toBe(second.n);
+  const last = await newest();
+  expect((await storage.changeSettings("a", { replicas: 3 }, neverAborted)).n).toBe(last?.n);
   await storage.remove("a", neverAborted);
   await expect(storage.changeSettings("a", { replicas: 1 }, neverAborted)).rejects.toMatchObject({ code: "repository_not_found" });
   await storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);

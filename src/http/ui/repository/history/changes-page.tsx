@@ -1,7 +1,9 @@
 import type { Child } from "hono/jsx";
-import { decodeText } from "../../../../operations/read/index.ts";
+import { startDeadline, undoCommand } from "../../../../base/index.ts";
+import { decodeText, moveOf } from "../../../../operations/read/index.ts";
 import { openForRead, type RepositoryChange, type RepositoryVersion } from "../../../../repository/index.ts";
 import type { WebRequest, WebResponse } from "../../../site/index.ts";
+import { Command } from "../../layout/command.tsx";
 import { documentResponse } from "../../layout/document.tsx";
 import { type LinkedRepository, pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
@@ -13,6 +15,8 @@ import { repositoryOf } from "../repository-view.ts";
 
 const pageSize = 50;
 const maxRefs = 10;
+/** For finding the force-pushes of one page. */
+const moveChecksTimeoutMs = 5000;
 
 type MovedRef = NonNullable<RepositoryChange["refs"]>[number];
 
@@ -41,15 +45,18 @@ export async function changesPage(request: WebRequest, _rest: string, deps: Page
   const changes = end < 0 ? ofName : ofName.slice(0, end);
   const next = changes[pageSize];
   const isLinked = (ref: MovedRef) => hasPages(version, ref, request.signal);
+  using deadline = startDeadline(clock, moveChecksTimeoutMs, request.signal);
+  const { forced, isComplete } = await forcedRefs(version, changes.slice(0, pageSize), deadline.signal);
   return await documentResponse(
     { title, repository },
     <RepositoryFrame repository={repository} tab="Changes">
       <Title />
+      {!isComplete && <p class="quiet">Some commits could not be compared, so not every force-push may be marked.</p>}
       <table class="list">
         <TableHead columns={["Generation", "What", "Who", "When", "Branches and tags"]} />
         <tbody>
           {changes.slice(0, pageSize).map((change) => (
-            <ChangeRow repository={repository} isLinked={isLinked} change={change} nowMs={clock.now()} />
+            <ChangeRow repository={repository} isLinked={isLinked} forced={forced} change={change} nowMs={clock.now()} />
           ))}
         </tbody>
       </table>
@@ -64,6 +71,24 @@ export async function changesPage(request: WebRequest, _rest: string, deps: Page
   );
 }
 
+/** A timeout, a pruned commit or a history that git cannot walk leaves the result incomplete. */
+async function forcedRefs(
+  version: RepositoryVersion,
+  changes: readonly RepositoryChange[],
+  signal: AbortSignal,
+): Promise<{ readonly forced: ReadonlySet<MovedRef>; readonly isComplete: boolean }> {
+  const forced = new Set<MovedRef>();
+  let isComplete = true;
+  for (const ref of changes.flatMap(({ refs }) => refs ?? [])) {
+    const { name, oldOid, newOid } = ref;
+    if (!oldOid || !newOid) continue;
+    const move = signal.aborted ? undefined : await moveOf(version, { name, oldOid, newOid }, signal).catch(() => undefined);
+    if (move === "forced") forced.add(ref);
+    isComplete &&= move !== undefined;
+  }
+  return { forced, isComplete };
+}
+
 function Title(): Child {
   return (
     <div class="bar">
@@ -75,13 +100,17 @@ function Title(): Child {
 interface ChangeRowProps {
   readonly repository: LinkedRepository;
   readonly isLinked: (ref: MovedRef) => Promise<boolean>;
+  readonly forced: ReadonlySet<MovedRef>;
   readonly change: RepositoryChange;
   readonly nowMs: number;
 }
 
-async function ChangeRow({ repository, isLinked, change, nowMs }: ChangeRowProps): Promise<Child> {
-  const { generation, kind, actor, node, writtenAtMs, refs } = change;
-  const linked = await Promise.all((refs ?? []).slice(0, maxRefs).map(isLinked));
+async function ChangeRow({ repository, isLinked, forced, change, nowMs }: ChangeRowProps): Promise<Child> {
+  const { generation, kind, actor, node, writtenAtMs, refs, previous = 0, omitsLosses = false } = change;
+  const lost = (refs ?? []).filter((ref) => ref.newOid === undefined || forced.has(ref));
+  const shown = [...new Set([...lost, ...(refs ?? [])])].slice(0, maxRefs);
+  const linked = await Promise.all(shown.map(isLinked));
+  const undo = undoCommand(repository.relativePath, { kind, previous, lost: lost.map(({ name }) => name), omitsLosses });
   return (
     <tr>
       <td>{generation}</td>
@@ -95,9 +124,10 @@ async function ChangeRow({ repository, isLinked, change, nowMs }: ChangeRowProps
       <td>
         {refs ? (
           <ul class="moved">
-            {refs.slice(0, maxRefs).map((ref, at) => (
+            {shown.map((ref, at) => (
               <li>
                 <RefChange repository={repository} moved={ref} isLinked={linked[at] === true} />
+                {forced.has(ref) && <strong> force-pushed</strong>}
               </li>
             ))}
             {refs.length > maxRefs && <li class="quiet">and more</li>}
@@ -105,6 +135,7 @@ async function ChangeRow({ repository, isLinked, change, nowMs }: ChangeRowProps
         ) : (
           <span class="quiet">no longer retained</span>
         )}
+        {undo && <Command label={omitsLosses ? "Preview an undo" : "Undo"} text={undo} />}
       </td>
     </tr>
   );

@@ -7,10 +7,12 @@ export interface ListGenerationsRequest {
   'repository'?: (_gitaly_Repository | null);
   'from'?: (number | string | Long);
   'limit'?: (number);
+  'withMoves'?: (boolean);
 }
 
 export interface ListGenerationsRequest__Output {
   'repository': (_gitaly_Repository__Output | null);
   'from': (string);
   'limit': (number);
+  'withMoves': (boolean);
 }

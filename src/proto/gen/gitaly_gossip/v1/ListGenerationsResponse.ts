@@ -1,5 +1,6 @@
 // Original file: proto/gitaly_gossip/v1/cluster.proto
 
+import type { RefMove as _gitaly_gossip_v1_RefMove, RefMove__Output as _gitaly_gossip_v1_RefMove__Output } from '../../gitaly_gossip/v1/RefMove.ts';
 import type { Long } from '@grpc/proto-loader';
 
 export interface _gitaly_gossip_v1_ListGenerationsResponse_Change {
@@ -10,6 +11,8 @@ export interface _gitaly_gossip_v1_ListGenerationsResponse_Change {
   'writtenAtMs'?: (number | string | Long);
   'refs'?: (_gitaly_gossip_v1_ListGenerationsResponse_MovedRef)[];
   'collected'?: (boolean);
+  'previousGeneration'?: (number | string | Long);
+  'omitsLosses'?: (boolean);
 }
 
 export interface _gitaly_gossip_v1_ListGenerationsResponse_Change__Output {
@@ -20,18 +23,22 @@ export interface _gitaly_gossip_v1_ListGenerationsResponse_Change__Output {
   'writtenAtMs': (string);
   'refs': (_gitaly_gossip_v1_ListGenerationsResponse_MovedRef__Output)[];
   'collected': (boolean);
+  'previousGeneration': (string);
+  'omitsLosses': (boolean);
 }
 
 export interface _gitaly_gossip_v1_ListGenerationsResponse_MovedRef {
   'name'?: (Buffer | Uint8Array | string);
   'oldOid'?: (string);
   'newOid'?: (string);
+  'move'?: (_gitaly_gossip_v1_RefMove);
 }
 
 export interface _gitaly_gossip_v1_ListGenerationsResponse_MovedRef__Output {
   'name': (Buffer);
   'oldOid': (string);
   'newOid': (string);
+  'move': (_gitaly_gossip_v1_RefMove__Output);
 }
 
 export interface ListGenerationsResponse {

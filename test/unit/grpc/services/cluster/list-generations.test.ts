@@ -16,7 +16,10 @@ test("changes come in pages, the newest first, until the limit or the first gene
   };
   const pages = async (from: number, limit: number) => {
     const sizes: number[] = [];
-    for await (const { changes = [] } of listGenerations(fixture.deps)({ repository, from: String(from), limit }, fixture.call())) {
+    for await (const { changes = [] } of listGenerations(fixture.deps)(
+      { repository, from: String(from), limit, withMoves: false },
+      fixture.call(),
+    )) {
       sizes.push(changes.length);
       expect(changes[0]).toMatchObject({ kind: "push", actor: "ada", collected: true, refs: [] });
       expect(changes[1]?.refs ?? []).toMatchObject(changes[1] ? [{ oldOid: "", newOid: "1".repeat(40) }] : []);
