@@ -58,5 +58,6 @@ const code = await runCli(process.argv.slice(2), io, {
     ]);
     return await openStoreReader(url, { clock: systemClock, random: systemRandom, metrics: noMetrics }, signal);
   },
+  activateStore: async (url, signal) => (await server()).activateStore(url, signal),
 });
 process.stdout.write("", () => process.exit(code));

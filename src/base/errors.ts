@@ -14,7 +14,7 @@ export type Code =
   | "not_found"
   /** The state of the system forbids the call until someone changes it. */
   | "failed_precondition"
-  /** The object store failed the node's start-up self-test for writes. Reads still work. */
+  /** The object store was moved, or failed the node's start-up self-test for writes. Reads still work. */
   | "store_refuses_writes"
   /** A concurrent writer won. Retry from the newest state. */
   | "conflict"

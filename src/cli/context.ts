@@ -160,6 +160,8 @@ interface CliCopyOptions {
   readonly to: string;
   readonly onProgress: (counts: CliCopyCounts) => void;
   readonly onDamaged: (key: string, problem: string) => void;
+  readonly move?: boolean | undefined;
+  readonly onMoved?: ((target: string) => void) | undefined;
 }
 
 /** The functions that the commands call. `cmd` provides them. `C` is the type of the configuration. */
@@ -180,6 +182,7 @@ export interface CliDeps<C extends CliConfig = CliConfig> {
   readonly rebuildCatalog: (config: C, options: CliRebuildOptions, signal: AbortSignal) => Promise<CliRebuildCounts>;
   readonly copyStore: (options: CliCopyOptions, signal: AbortSignal) => Promise<CliCopyCounts>;
   readonly openStoreReader: (url: string, signal: AbortSignal) => Promise<StoreReader & AsyncDisposable>;
+  readonly activateStore: (url: string, signal: AbortSignal) => Promise<"move_undone" | "copy_served" | "unchanged">;
   /** Runs a shell command; default: as a child process. */
   readonly runHook?: RunHook;
   /** Opens a client; default: over the network. */

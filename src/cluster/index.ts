@@ -8,6 +8,7 @@ export { type BoundSchemes, checkNotOnLoopback, isMember, isMemberAddress, isOwn
 export { joinTargets, reservedPorts } from "./joining/join-targets.ts";
 export type { DatabaseLocation } from "./joining/locate-cluster.ts";
 export { type ClusterLocation, databaseOf, knownLocation, locateCluster } from "./joining/locate-cluster.ts";
+export { MoveWatch } from "./joining/move-watch.ts";
 export { openClusterStore } from "./joining/open-cluster-store.ts";
 export { peerCalls } from "./joining/peer-calls.ts";
 export {
@@ -53,7 +54,15 @@ export { endpointsMessage } from "./reachability/probe-messages.ts";
 export { ProbeResponder } from "./reachability/probe-responder.ts";
 export { testPaths } from "./reachability/test-paths.ts";
 export { RevokedTokens } from "./revoked-tokens.ts";
-export { belongsToCluster, checkNotMovedFrom, followMove, hasClusterId, recordClusterId } from "./state/cluster-id-file.ts";
+export {
+  belongsToCluster,
+  checkNotMovedFrom,
+  followMove,
+  hasClusterId,
+  memoryOf,
+  recordClusterId,
+  recordStop,
+} from "./state/cluster-id-file.ts";
 export {
   forgetPort,
   type PersistedPorts,
@@ -63,6 +72,7 @@ export {
   readPersistedPorts,
 } from "./state/persisted-addresses.ts";
 export { persistPeersTask, readPersistedPeers } from "./state/persisted-peers.ts";
+export { persistedRevocations } from "./state/persisted-revocations.ts";
 export { persistRing, readPersistedRing } from "./state/persisted-ring.ts";
 export { openStandbyNotifier, reportWrite } from "./takeover/open-standby-notifier.ts";
 export { Takeover } from "./takeover/takeover.ts";

@@ -41,3 +41,8 @@ export async function rebuildCatalog(
 export async function copyStore(options: storage.CopyStoreOptions, signal: AbortSignal): ReturnType<typeof storage.copyStore> {
   return await storage.copyStore(options, { clock: systemClock, random: systemRandom, metrics: noMetrics }, signal);
 }
+
+/** Runs `gitaly store activate`. Errors: `bad_config`, `failed_precondition`, `store_unavailable`. */
+export async function activateStore(url: string, signal: AbortSignal): ReturnType<typeof storage.activateStore> {
+  return await storage.activateStore(url, { clock: systemClock, random: systemRandom, metrics: noMetrics }, signal);
+}

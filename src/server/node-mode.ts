@@ -23,7 +23,7 @@ export interface NodeMode {
 export interface NodePresence {
   readonly repositories: Repositories;
   readonly lfs: LfsService;
-  /** Why a standalone node cannot serve anything; "" when it can. */
+  /** Why a standalone node cannot serve anything, or a clustered one must not write to its store; else "". */
   readonly storageError: string;
   /** A standalone node has none of these five. */
   readonly revocations?: TokenRevocations;

@@ -111,6 +111,8 @@ export interface RepositoryStorageDeps
   readonly sharedRecordFormat?: () => number;
   /** The lowest pin of the cluster's members. It applies like `maxRecordFormat`. */
   readonly clusterPin?: () => FormatPin | undefined;
+  /** Whether reads may cause lease records now. Default: always. */
+  readonly allowsLeaseRecords?: () => boolean;
   /** Owned by the caller. Default: the storage takes no lease, and revokes those that records name. */
   readonly leases?: ReadLeases;
   /** Owned by the caller, who also passes a `trackedStore`. Default: writes leave no change marks. */
@@ -188,7 +190,8 @@ class StoreRepositoryStorage implements AsyncDisposable {
     };
     this.#refTables = new RefTables(options, deps);
     this.#deps = { ...deps, reader: this.#reader, leases, encode, onWritten, refTables: this.#refTables };
-    const mayWrite = () => this.#health.state === "proven" && this.#writableFormat() >= formatOf.leases;
+    const mayWrite = () =>
+      this.#health.state === "proven" && this.#writableFormat() >= formatOf.leases && deps.allowsLeaseRecords?.() !== false;
     this.#leasedReads = new LeasedReads(options, { ...this.#deps, mayWrite, closing });
     this.repair = createStoreRepair(options, { ...this.#deps, checkWritable: () => this.#checkWritable() });
     this.#collector = new StoreCollector(options, this.#deps);

@@ -11,9 +11,12 @@ export { trackedStore } from "./changes/tracked-store.ts";
 export type { LeasedGeneration } from "./commit/leased-reads.ts";
 export type { PublishRequest, PublishResult } from "./commit/publish-request.ts";
 export type { PackReplacement } from "./commit/replace-packs.ts";
-export { type CopyStoreOptions, copyStore } from "./copy/copy-store.ts";
+export { admitCopy, provisionalWarning, type SourceMemory } from "./copy/admit-copy.ts";
+export { activateStore, type CopyStoreOptions, copyStore } from "./copy/copy-store.ts";
+export { fencedStore } from "./copy/fenced-store.ts";
 export { openStoreReader } from "./copy/open-backup.ts";
-export { claimStore, readStoreIdentity, type StoreIdentity } from "./copy/store-identity.ts";
+export { type ClaimDeps, claimStore, readStoreIdentity, type StoreIdentity, type UnservedCopy } from "./copy/store-identity.ts";
+export { WriteFence } from "./copy/write-fence.ts";
 export type { HeldRefTable } from "./create-repository-storage.ts";
 export {
   createRepositoryStorage,
@@ -37,7 +40,8 @@ export { canStoreCommitGraph, generationLimits } from "./records/generation-code
 export { type ArtifactExt, outboxPrefix, parseArtifactName, revokedTokensPrefix } from "./records/keys.ts";
 export { coveredObjects, layerOf, objectsFromBase, packRoles, packsInRoles } from "./records/labels.ts";
 export { type ChainRecord, RecordChain } from "./records/record-chain.ts";
-export { readClusterId, readOrCreateClusterId } from "./records/recorded-id.ts";
+export { readClusterId, readOrCreateClusterId, unopenedCopy } from "./records/recorded-id.ts";
+export { parseRevocationKey, type Revocation, revocationOf } from "./records/revocation-key.ts";
 export { isOptional } from "./repair/drop-optional.ts";
 export {
   type CheckOptions,

@@ -11,17 +11,28 @@ import { userPath } from "../user-files.ts";
 /** Options of `store copy`. */
 export interface CopyOptions {
   readonly json?: boolean;
+  readonly move?: boolean;
 }
 
-/** Runs one pass of a copy, and prints what it changed. Returns 1 if it was stopped early or the source is damaged. */
-export async function runStoreCopy(from: string, to: string, { json }: CopyOptions, context: CliContext): Promise<number> {
+const marking = "the source takes no more writes from now on; if the move fails, repeat it, or undo it with gitaly store activate FROM";
+
+/** Runs one pass of a copy, or a move, and prints what it changed. Returns 1 if it was stopped early or the source is damaged. */
+export async function runStoreCopy(from: string, to: string, { json, move }: CopyOptions, context: CliContext): Promise<number> {
   const { deps, io } = context;
   const urls = { from: storeUrl("FROM", from, context), to: storeUrl("TO", to, context) };
   let counts: CliCopyCounts = { folders: 0, foldersDone: 0, copied: 0, copiedBytes: 0, deleted: 0, damaged: 0 };
+  let isMarked = false;
   const result = await runUntilStopped(context, (progress, signal) =>
     deps.copyStore(
       {
         ...urls,
+        ...(move && { move }),
+        onMoved: (target) => {
+          isMarked = true;
+          progress.log(
+            `gitaly: ${move ? marking : `the source was moved to ${plain(target)}, and lacks what was written there; back up that store`}`,
+          );
+        },
         onProgress: (current) => {
           counts = current;
           progress.show(() => stageOf(current));
@@ -34,7 +45,9 @@ export async function runStoreCopy(from: string, to: string, { json }: CopyOptio
   const complete = result !== undefined;
   counts = result ?? counts;
   const { copied, copiedBytes, deleted, damaged } = counts;
-  io.stdout(json ? formatJson({ complete, copied, copied_bytes: copiedBytes, deleted, damaged }) : summary(counts, complete));
+  const facts = { complete, copied, copied_bytes: copiedBytes, deleted, damaged, ...(move && { moved: complete && isMarked }) };
+  const outcome = move ? outcomeOfMove(damaged, isMarked) : outcomeOfCopy(damaged);
+  io.stdout(json ? formatJson(facts) : summary(counts, complete ? outcome : "interrupted; run it again to resume"));
   return complete && damaged === 0 ? 0 : 1;
 }
 
@@ -56,9 +69,18 @@ function withPathAsUrl(argument: string, io: CliIo): string {
   return pathToFileURL(resolve(io.cwd, userPath(argument, io))).href;
 }
 
-function summary({ copied, copiedBytes, deleted, damaged }: CliCopyCounts, complete: boolean): string {
-  const outcome = damaged === 0 ? "done" : "done, but the source is damaged; run gitaly repo fsck --all --repair on it, and copy again";
-  return `${complete ? outcome : "interrupted; run it again to resume"}\n\n${formatPairs([
+function outcomeOfCopy(damaged: number): string {
+  return damaged === 0 ? "done" : "done, but the source is damaged; run gitaly repo fsck --all --repair on it, and copy again";
+}
+
+function outcomeOfMove(damaged: number, isMarked: boolean): string {
+  if (damaged === 0) return "moved; set object_storage.url to TO on every node, and restart them";
+  if (!isMarked) return "not moved, because the source is damaged; run gitaly repo fsck --all --repair on it, and move again";
+  return "moved, but the source is damaged; repair TO after the restart, or run gitaly store activate FROM, repair it, and move again";
+}
+
+function summary({ copied, copiedBytes, deleted, damaged }: CliCopyCounts, outcome: string): string {
+  return `${outcome}\n\n${formatPairs([
     ["objects copied", `${copied} (${formatBytes(copiedBytes)})`],
     ["objects deleted", deleted],
     ["damaged in the source", damaged],

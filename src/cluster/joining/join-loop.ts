@@ -26,6 +26,10 @@ export interface JoinLoopDeps extends QueryPeersDeps, TaskDeps {
    * Errors: `failed_precondition` if another live node has this name, `cluster_mismatch`, `node_unavailable`.
    */
   readonly join: (response: PeerResponse, signal: AbortSignal) => Promise<boolean>;
+  /** Whether the node may start although a target has this response from another cluster. Default: never. */
+  readonly isTolerated?: (other: PeerResponse) => boolean;
+  /** Called with each response, also from another cluster. */
+  readonly onResponse?: (response: PeerResponse) => void;
   /** Adopts the ring settings that a member reports, where this node has none. */
   readonly inherit: (response: PeerResponse) => void;
   /** Whether no other live member is known. */
@@ -126,6 +130,7 @@ export class JoinLoop {
     let response: PeerResponse | undefined;
     try {
       response = await queryAddress(target, address, this.#deps, deadline.signal);
+      this.#deps.onResponse?.(response);
       checkCluster(response, target, clusterId);
       if (!isMember(response)) {
         if (!(await join(response, deadline.signal))) return { message: undefined, hasResponded: true };
@@ -136,7 +141,8 @@ export class JoinLoop {
     } catch (error) {
       signal.throwIfAborted();
       const isMismatch = CodedError.is(error, "cluster_mismatch");
-      if (strict && (isMismatch || CodedError.is(error, "failed_precondition"))) throw error;
+      const isTolerated = response !== undefined && response.clusterId !== clusterId && this.#deps.isTolerated?.(response) === true;
+      if (strict && !isTolerated && (isMismatch || CodedError.is(error, "failed_precondition"))) throw error;
       if (isMismatch) refused.add();
       return { message: cannotJoin(target, error), hasResponded: response !== undefined || isMismatch || isAuthError(error) };
     }

@@ -4,6 +4,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { Backoff, CodedError } from "../../base/index.ts";
 import type { Config, JoinAddress } from "../../config/index.ts";
 import type { DiscoveryOptions } from "../../db/index.ts";
+import { unopenedCopy } from "../../storage/index.ts";
 import { isAuthError } from "../peer-client.ts";
 import { type ClusterFacts, clusterFactsOf, readClusterFile, writeClusterFile } from "../state/cluster-file.ts";
 import { belongsToCluster } from "../state/cluster-id-file.ts";
@@ -99,7 +100,9 @@ export function databaseOf(facts: ClusterFacts): DatabaseLocation {
 
 /** An embedded store is a directory of one host. Errors: `failed_precondition` on other hosts. */
 function checkReachable(facts: ClusterFacts): void {
-  if (!facts.objectStorageEmbedded || belongsToCluster(fileURLToPath(facts.objectStorageUrl), facts.clusterId)) return;
+  if (!facts.objectStorageEmbedded) return;
+  // A provisional copy does not show its id in that file.
+  if ([facts.clusterId, unopenedCopy].some((id) => belongsToCluster(fileURLToPath(facts.objectStorageUrl), id))) return;
   throw new CodedError(
     "failed_precondition",
     "the cluster's store is a directory that this node cannot read; give all nodes object_storage.url and database.url of servers they can reach",

@@ -2,7 +2,7 @@ import { abortable, type Clock, CodedError, errnoOf, type Random, shuffle, start
 import type { JoinAddress } from "../../config/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { DecidedRing } from "../membership/ring-settings.ts";
-import { type GrpcPeer, isAuthError } from "../peer-client.ts";
+import { type GrpcPeer, isAuthError, parsePeerAddress } from "../peer-client.ts";
 import type { Endpoints } from "../reachability/paths.ts";
 import type { ClusterFacts } from "../state/cluster-file.ts";
 
@@ -18,8 +18,19 @@ export interface PeerResponse extends ClusterFacts {
   readonly endpoints: Endpoints;
   /** Whether its store lacks the object that the request named. */
   readonly lacksStoreProbe?: boolean;
+  /** Undefined for an earlier version. */
+  readonly lineage?: StoreLineage | undefined;
   /** Where it responded. */
   readonly via: GrpcPeer;
+}
+
+/** How a node's store relates to other copies. See `BootstrapResponse`. */
+export interface StoreLineage {
+  readonly originId: string;
+  readonly sourceId: string;
+  readonly movedFrom: readonly string[];
+  readonly databaseId: string;
+  readonly isFenced: boolean;
 }
 
 /** One address behind a join address. */
@@ -59,6 +70,11 @@ const responseTimeoutMs = 2000;
 const resolveTimeoutMs = 6000;
 /** Maximum SRV records resolved at a time. */
 const maxServiceRecords = 16;
+
+/** A remembered gossip address, HOST:PORT, as a target. */
+export function gossipTarget(text: string): JoinAddress {
+  return { scheme: "gossip", ...parsePeerAddress(text), text };
+}
 
 /**
  * Queries the members behind one join target: the addresses of its name in turn, at most five, until one responds.
@@ -131,8 +147,11 @@ export function cannotJoin(target: JoinAddress, error: unknown): string {
 
 /** Errors: `cluster_mismatch` with both ids if the response comes from another cluster. */
 export function checkCluster(response: PeerResponse, target: JoinAddress, clusterId: string): void {
-  if (response.clusterId === clusterId) return;
-  throw new CodedError("cluster_mismatch", "the join address belongs to another cluster; give all nodes the same object_storage.url", {
+  if (response.clusterId !== clusterId) throw otherCluster(response, target, clusterId);
+}
+
+function otherCluster(response: PeerResponse, target: JoinAddress, clusterId: string): CodedError {
+  return new CodedError("cluster_mismatch", "the join address belongs to another cluster; give all nodes the same object_storage.url", {
     target: target.text,
     theirs: response.clusterId,
     ours: clusterId,
@@ -147,27 +166,30 @@ export interface FirstContact {
 }
 
 /**
- * Queries all targets in parallel, each one once. Errors: `cluster_mismatch` if a target belongs to another cluster; `unauthenticated` or
- * `permission_denied` if no target responds and one rejects this node's token.
+ * Queries all targets in parallel, each one once. `isTolerated` says whether the node may start although a target has this response from
+ * another cluster. Errors: `cluster_mismatch` if not; `unauthenticated` or `permission_denied` if no target responds and one rejects this
+ * node's token.
  */
 export async function queryOnce(
   targets: readonly JoinAddress[],
   clusterId: string,
-  deps: QueryPeersDeps,
+  deps: QueryPeersDeps & { readonly isTolerated?: (other: PeerResponse, hasMember: boolean) => boolean },
   signal: AbortSignal,
 ): Promise<FirstContact> {
   const errors = new Map<JoinAddress, unknown>();
-  const responses = await Promise.all(
-    targets.map(async (target) => {
-      const response = await queryPeer(target, deps, signal).catch((error: unknown) => {
-        signal.throwIfAborted();
-        errors.set(target, error);
-      });
-      if (response) checkCluster(response, target, clusterId);
-      return response;
-    }),
-  );
-  const response = responses.find((found) => found !== undefined);
+  const query = (target: JoinAddress) =>
+    queryPeer(target, deps, signal).catch((error: unknown) => {
+      signal.throwIfAborted();
+      errors.set(target, error);
+      return undefined;
+    });
+  const responses = await Promise.all(targets.map(async (target) => ({ target, found: await query(target) })));
+  const response = responses.find(({ found }) => found?.clusterId === clusterId)?.found;
+  for (const { target, found } of responses) {
+    if (!found || found.clusterId === clusterId) continue;
+    if (!deps.isTolerated?.(found, response !== undefined)) throw otherCluster(found, target, clusterId);
+    errors.set(target, otherCluster(found, target, clusterId));
+  }
   const refusal = [...errors.values()].find(isAuthError);
   if (!response && refusal) throw refusal;
   return { response, errors };

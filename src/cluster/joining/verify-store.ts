@@ -1,19 +1,22 @@
-import { Backoff, type Clock, CodedError, type Random } from "../../base/index.ts";
-import type { ObjectStore } from "../../objectstore/index.ts";
+import { Backoff, CodedError } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { claimStore, type RepositoryStorage, readClusterId, readStoreIdentity, type StoreIdentity } from "../../storage/index.ts";
+import {
+  type ClaimDeps,
+  claimStore,
+  type RepositoryStorage,
+  readClusterId,
+  readStoreIdentity,
+  type StoreIdentity,
+} from "../../storage/index.ts";
 
-interface VerifyStoreDeps {
-  readonly store: ObjectStore;
+interface VerifyStoreDeps extends ClaimDeps {
   readonly storage: RepositoryStorage;
-  readonly clock: Clock;
-  readonly random: Random;
   readonly logger: Logger;
   readonly onWaiting: (reason: string) => void;
   /** A member reported the store. This node needs its own credentials for it, and waiting does not help if they are missing. */
   readonly namedByMember: boolean;
-  /** May refuse to be the first node on a copy. */
-  readonly checkCopy?: (identity: StoreIdentity, signal: AbortSignal) => Promise<void>;
+  /** Called with the identity. It is tried again after an outage. */
+  readonly onClaimed?: (identity: StoreIdentity, signal: AbortSignal) => Promise<void>;
 }
 
 /**
@@ -43,16 +46,21 @@ export async function verifyStore(deps: VerifyStoreDeps, signal: AbortSignal): P
 
 async function identityOf(deps: VerifyStoreDeps, readOnly: boolean, signal: AbortSignal): Promise<StoreIdentity | undefined> {
   try {
-    if (!readOnly) return await claimStore(deps, signal);
-    const identity = await readStoreIdentity(deps, signal);
-    if (!identity) throw new CodedError("store_refuses_writes", "the object store holds no cluster and cannot be written to");
-    if ((await readClusterId(deps.store, signal)) === identity.clusterId) return identity;
-    throw new CodedError("store_refuses_writes", "the object store is a copy, and the first node on it must be able to write to it");
+    const identity = readOnly ? await readServedIdentity(deps, signal) : await claimStore(deps, signal);
+    await deps.onClaimed?.(identity, signal);
+    return identity;
   } catch (error) {
     const isOutage = CodedError.is(error, "store_unavailable") || CodedError.is(error, "outcome_unknown");
     if (isOutage && !signal.aborted) return undefined;
     throw error;
   }
+}
+
+async function readServedIdentity(deps: VerifyStoreDeps, signal: AbortSignal): Promise<StoreIdentity> {
+  const identity = await readStoreIdentity(deps, signal);
+  if (!identity) throw new CodedError("store_refuses_writes", "the object store holds no cluster and cannot be written to");
+  if ((await readClusterId(deps.store, signal)) === identity.clusterId) return identity;
+  throw new CodedError("store_refuses_writes", "the object store is a copy, and the first node on it must be able to write to it");
 }
 
 /** The members can read the cluster's id in this store. If this node cannot, its credentials are wrong. Errors: `failed_precondition`. */

@@ -1,7 +1,7 @@
 import { accessSync, constants } from "node:fs";
 import { join } from "node:path";
 import { CodedError, readFileIfExists, writeFileAtomic } from "../../base/index.ts";
-import type { StoreIdentity } from "../../storage/index.ts";
+import type { SourceMemory, StoreIdentity } from "../../storage/index.ts";
 
 /**
  * Writes the cluster's id into a data directory. A joiner that gets a path from a member finds out by this file whether the path names the
@@ -12,13 +12,27 @@ export function recordClusterId(dataDir: string, clusterId: string): void {
 }
 
 const movedFromFile = (dataDir: string) => join(dataDir, "moved-from");
+const stoppedFile = (dataDir: string) => join(dataDir, "stopped-at");
+
+/** The ids of the stores that the node, or one of its peers, has left for a copy. */
+export function readMovedFrom(dataDir: string): readonly string[] {
+  return readFileIfExists(movedFromFile(dataDir))?.match(/[0-9a-f]{32}/g) ?? [];
+}
+
+export function addMovedFrom(dataDir: string, clusterId: string): void {
+  const left = readMovedFrom(dataDir);
+  if (!left.includes(clusterId)) writeFileAtomic(movedFromFile(dataDir), `${[...left, clusterId].join("\n")}\n`);
+}
+
+/** Why a node refuses a store that is listed in `moved-from`, and how to go on. */
+export const movedFromRefusal =
+  "this node or a peer has moved to a copy of this object store; set object_storage.url to the copy, or go back: " +
+  "stop the nodes on the copy, and remove the file moved-from from each data directory";
 
 /** Refuses a store that the node has left for a copy, as a node would use whose configuration lost the new URL. Errors: `cluster_mismatch`. */
 export function checkNotMovedFrom(dataDir: string, clusterId: string): void {
-  const file = movedFromFile(dataDir);
-  if (!readFileIfExists(file)?.includes(clusterId)) return;
-  const message = "this node has moved to a copy of this object store; set object_storage.url to the copy, or remove the file to go back";
-  throw new CodedError("cluster_mismatch", message, { file });
+  if (readMovedFrom(dataDir).includes(clusterId))
+    throw new CodedError("cluster_mismatch", movedFromRefusal, { file: movedFromFile(dataDir) });
 }
 
 /**
@@ -27,10 +41,20 @@ export function checkNotMovedFrom(dataDir: string, clusterId: string): void {
  */
 export function followMove(dataDir: string, { clusterId, originId, sourceId }: StoreIdentity): void {
   checkNotMovedFrom(dataDir, clusterId);
-  const file = movedFromFile(dataDir);
-  const left = readFileIfExists(file) ?? "";
   const previous = [originId, sourceId].find((id) => id !== undefined && id !== clusterId && belongsToCluster(dataDir, id));
-  if (previous !== undefined && !left.includes(previous)) writeFileAtomic(file, `${left}${previous}\n`);
+  if (previous !== undefined) addMovedFrom(dataDir, previous);
+}
+
+/** Records when the node stopped on its store. A copy whose last pass is older cannot be the target of a move. */
+export function recordStop(dataDir: string, clusterId: string, nowMs: number): void {
+  writeFileAtomic(stoppedFile(dataDir), `${clusterId} ${nowMs}\n`);
+}
+
+/** What the data directory says about the store with this id. */
+export function memoryOf(dataDir: string, clusterId: string | undefined): SourceMemory {
+  const [stoppedOn, time] = readFileIfExists(stoppedFile(dataDir))?.split(" ") ?? [];
+  const hasServed = clusterId !== undefined && belongsToCluster(dataDir, clusterId);
+  return { hasServed, stoppedAtMs: hasServed && stoppedOn === clusterId ? Number(time) || undefined : undefined };
 }
 
 /** Whether a node with this data directory has served a cluster before. */

@@ -23,6 +23,8 @@ export interface CompactorDeps extends TaskDeps {
   readonly rankOf: (relativePath: string) => number | undefined;
   /** Whether calls are keeping the CPUs busy. */
   readonly isBusy: () => boolean;
+  /** Whether compactions may be scheduled now. Default: always. */
+  readonly isAllowed?: () => boolean;
 }
 
 /** A compaction yields to calls at most this long, and only while the repository has fewer packs than this. */
@@ -133,7 +135,8 @@ export class Compactor implements AsyncDisposable {
       if (task && task.version.generation < version.generation) this.#waiting.delete(path);
       return;
     }
-    const { clock, random, rankOf } = this.#deps;
+    const { clock, random, rankOf, isAllowed } = this.#deps;
+    if (isAllowed?.() === false) return;
     const rank = this.#takenOver.has(path) ? 0 : rankOf(path);
     const canMerge = version.manyRefTables || planCompaction(version, { mayRepack: false }) !== undefined;
     const fromMs = Math.max(clock.monotonic(), canMerge ? 0 : (this.#restsUntilMs.get(path) ?? 0));

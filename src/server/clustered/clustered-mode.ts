@@ -63,7 +63,7 @@ export class ClusteredMode implements NodeMode {
     const stored = await openStorage(config, parts, { location, credentials, calls, catalog, recordFormat, clusterPin, events }, signal);
 
     // 4. Gossip. The members probe this node while it joins.
-    const entering = { config, parts, advertisement, location, credentials, calls, stored };
+    const entering = { config, parts, advertisement, location, credentials, calls, stored, databaseId: () => catalog.databaseId };
     const gossip = await startGossip(entering, signal);
     this.#gossip = gossip;
     await joinCluster(entering, gossip, signal);

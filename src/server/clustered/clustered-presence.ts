@@ -11,6 +11,7 @@ import type { Config } from "../../config/index.ts";
 import { redactStoreUrl } from "../../objectstore/index.ts";
 import type { BootstrapResponse } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import { AuditedRepositories } from "../../repository/index.ts";
+import { provisionalWarning } from "../../storage/index.ts";
 import { describeDatabase, urlsForPeers } from "../database/open-database.ts";
 import type { NodePresence } from "../node-mode.ts";
 import type { NodeParts } from "../node-parts.ts";
@@ -31,7 +32,9 @@ export function clusteredPresence(config: Config, parts: NodeParts, cluster: Clu
     leases,
     warmer: takeover.warmer,
     publicObjects: served.publicObjects,
-    storageError: "",
+    get storageError() {
+      return stored.fence.refusal;
+    },
     gossipPort: gossip.boundPort,
     get database() {
       return database.balancer;
@@ -55,6 +58,7 @@ export function clusteredPresence(config: Config, parts: NodeParts, cluster: Clu
         takeover.check,
         ...revokedTokens.checks,
         ...membership.pins.checks,
+        ...(stored.fence.isProvisional ? [{ name: "store_copy", ok: true, message: provisionalWarning }] : []),
         ...leaseChecks(leases, gossip.writableFormat()),
       ];
     },
@@ -85,6 +89,7 @@ async function bootstrapResponse(
   signal: AbortSignal,
 ): Promise<BootstrapResponse> {
   const { replicas, seed } = views.current.ring;
+  const { lineage } = gossip.moves;
   const decided = gossip.membership.ring;
   return {
     clusterId: stored.clusterId,
@@ -100,6 +105,8 @@ async function bootstrapResponse(
     replicasUndecided: decided.replicas === undefined,
     hashSeedUndecided: decided.hashSeed === undefined,
     endpoints: endpointsMessage(gossip.own.current),
+    ...lineage,
+    movedFrom: [...lineage.movedFrom],
     lacksStoreProbe: await lacksStoreProbe(storeProbe, { clock, store: stored.store }, signal),
   };
 }

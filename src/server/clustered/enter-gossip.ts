@@ -20,6 +20,7 @@ import {
   joinSeed,
   Membership,
   MembershipCheck,
+  MoveWatch,
   type OwnEndpoints,
   type PeerCredentials,
   PeerMonitor,
@@ -33,11 +34,13 @@ import {
   queryOnce,
   readPersistedPeers,
   readPersistedRing,
+  recordStop,
   ringConflicts,
   writableRecordFormat,
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import { createClusterGuard } from "../../gossip/index.ts";
+import { isGone } from "../../routing/index.ts";
 import { newestRecordFormat } from "../../storage/index.ts";
 import { dispose, disposeAsync } from "../close-stack.ts";
 import type { Advertisement } from "../listeners/advertisement.ts";
@@ -59,9 +62,10 @@ export interface EnterGossip {
   readonly credentials: PeerCredentials;
   /** What the data directory says about peers and the ring belongs to `originId`, which still holds after a move to a copy of the store. */
   readonly stored: OpenedStorage;
+  readonly databaseId: () => string | undefined;
 }
 
-/** A node's part in its cluster's gossip. The caller runs the tasks of `loop`, `monitor` and `check`. */
+/** A node's part in its cluster's gossip. The caller runs the tasks of `loop`, `monitor`, `check` and `moves`. */
 export interface StartedGossip {
   /** The responses of the join targets, before this node gossiped. */
   readonly contact: FirstContact;
@@ -72,6 +76,7 @@ export interface StartedGossip {
   readonly loop: JoinLoop;
   readonly monitor: PeerMonitor;
   readonly check: MembershipCheck;
+  readonly moves: MoveWatch;
   /** The newest record format that every member reads. It allows for peers that this node has not met since its start. */
   readonly recordFormat: () => number;
   /** The same, limited by the members' pins. */
@@ -84,7 +89,9 @@ export async function startGossip(enter: EnterGossip, signal: AbortSignal): Prom
   const { clock, random, logger, metrics, tasks, views, status, closing, targets, dataDir } = parts;
   const { clusterId, originId, storeWatch: store } = enter.stored;
   status.waitFor("the other members");
-  const contact = await queryOnce(targets, clusterId, calls, signal);
+  const moves = await watchMoves(enter, signal);
+  const isTolerated = (other: PeerResponse, hasMember: boolean) => moves.isTolerated(other, hasMember);
+  const contact = await queryOnce(targets, clusterId, { ...calls, isTolerated }, signal);
   const { response } = contact;
   if (response) checkStorageName(config.cluster.storageName, response);
   signal.throwIfAborted();
@@ -113,6 +120,8 @@ export async function startGossip(enter: EnterGossip, signal: AbortSignal): Prom
       await checkStore(enter, member, limited);
       return await joinSeed(member, { clock, own, membership, monitor, view: () => views.current }, limited);
     },
+    isTolerated: (other) => isTolerated(other, response !== undefined),
+    onResponse: (other) => moves.note(other),
     inherit: ({ decidedRing }) => membership.inherit(decidedRing),
     alone: () => membership.alone,
     refused: metrics.counter(
@@ -140,7 +149,7 @@ export async function startGossip(enter: EnterGossip, signal: AbortSignal): Prom
   const expected = readPersistedPeers(dataDir, originId)?.recordFormat ?? (targets.length > 0 ? 1 : newestRecordFormat);
   const recordFormat = writableRecordFormat(membership, expected);
   const writableFormat = () => Math.min(recordFormat(), membership.pins.lowest?.format ?? newestRecordFormat);
-  return { contact, membership, own, boundPort: gossip.boundPort, probes, loop, monitor, check, recordFormat, writableFormat };
+  return { contact, membership, own, boundPort: gossip.boundPort, probes, loop, monitor, check, moves, recordFormat, writableFormat };
 }
 
 /**
@@ -156,6 +165,17 @@ export async function joinCluster(enter: EnterGossip, { contact, membership, loo
   const known = await queryKnownMembers(enter, signal);
   if (known) await checkStore(enter, known, signal);
   membership.inherit(known?.decidedRing ?? {});
+}
+
+/** Errors: `cluster_mismatch` if a remembered peer has moved to a copy of the store. */
+async function watchMoves({ parts, calls, stored, databaseId }: EnterGossip, signal: AbortSignal): Promise<MoveWatch> {
+  const { clock, tasks, dataDir, views, closing } = parts;
+  const { clusterId, hasServed, fence } = stored;
+  const liveAddresses = () => views.current.members.flatMap(({ status, gossipAddress }) => (isGone(status) ? [] : [gossipAddress]));
+  const moves = new MoveWatch({ identity: stored, dataDir, hasServed }, { ...calls, tasks, fence, databaseId, liveAddresses });
+  await moves.checkAtStart(signal);
+  closing.use("time of the stop", dataDir, () => persist("the time of the stop", parts, () => recordStop(dataDir, clusterId, clock.now())));
+  return moves;
 }
 
 async function checkStore({ calls, stored }: EnterGossip, member: PeerResponse, signal: AbortSignal): Promise<void> {

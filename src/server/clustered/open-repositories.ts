@@ -8,6 +8,7 @@ import {
   nodesWithoutRelay,
   openStandbyNotifier,
   type PeerCredentials,
+  persistedRevocations,
   purgeOtherCaches,
   RevokedTokens,
   reportWrite,
@@ -65,9 +66,10 @@ export async function openRepositories(
     return rank < 0 ? undefined : rank;
   };
 
+  const persisted = persistedRevocations(dataDir, originId, logger);
   const revokedTokens = new RevokedTokens(
     { acceptsTokens: config.httpAccess.tokenKeys.length > 0 },
-    { clock, random, logger, tasks, store, recordFormat, pin: () => membership.pins.lowest, view: () => views.current },
+    { clock, random, logger, tasks, store, recordFormat, pin: () => membership.pins.lowest, view: () => views.current, persisted },
   );
   await revokedTokens.refresh(signal);
 
@@ -128,7 +130,8 @@ export async function openRepositories(
 
   const maxRunning = config.storage.compactions ?? Math.max(1, Math.floor(availableParallelism() / 4));
   const isBusy = () => git.running >= availableParallelism();
-  const compactor = new Compactor({ maxRunning }, { clock, random, logger, metrics, tasks, housekeeping, rankOf, isBusy });
+  const isAllowed = () => stored.fence.allowsMaintenance;
+  const compactor = new Compactor({ maxRunning }, { clock, random, logger, metrics, tasks, housekeeping, rankOf, isBusy, isAllowed });
   closing.use("compaction", compactor, disposeAsync);
   const lfs = openLfsService(config, poolLfsStores({ direct: config.lfs.signedUrls }, { clock, random, storage, store }), parts);
   return { repositories, lfs, publicObjects, revokedTokens, takeover, compactor, meter };

@@ -12,6 +12,7 @@ import {
   followMove,
   hasClusterId,
   leasePeers,
+  memoryOf,
   openClusterStore,
   type PeerCredentials,
   type QueryPeersDeps,
@@ -25,14 +26,19 @@ import type { ObjectStore } from "../../objectstore/index.ts";
 import { noMetrics } from "../../observability/index.ts";
 import { recordsLostToStore } from "../../repository/index.ts";
 import {
+  admitCopy,
   ChangeTracker,
   createRepositoryStorage,
   type FormatPin,
+  fencedStore,
   type Generation,
+  provisionalWarning,
   ReadLeases,
   type RepositoryStorage,
   type StoreIdentity,
   trackedStore,
+  type UnservedCopy,
+  WriteFence,
 } from "../../storage/index.ts";
 import { dispose, disposeAsync } from "../close-stack.ts";
 import type { NodeParts } from "../node-parts.ts";
@@ -58,7 +64,10 @@ export interface OpenStorageDeps {
 }
 
 /** A verified object store, the cluster in it, and this node's cache of it. The node closes them. */
-export interface OpenedStorage extends Pick<StoreIdentity, "clusterId" | "originId"> {
+export interface OpenedStorage extends StoreIdentity {
+  /** Whether the node had served this store before this start. */
+  readonly hasServed: boolean;
+  readonly fence: WriteFence;
   readonly store: ObjectStore;
   readonly storeWatch: StoreWatch;
   readonly storage: RepositoryStorage;
@@ -80,8 +89,10 @@ export async function openStorage(config: Config, parts: NodeParts, deps: OpenSt
   const storeOptions = { servedBefore: hasClusterId(dataDir), publicEndpoint: config.objectStorage.publicUrl };
   const storeDeps = { clock, random, logger, metrics, tracer, tasks, openStore, onWaiting };
   const opened = closing.use("object store", await openClusterStore(location.storeUrl, storeOptions, storeDeps, signal), disposeAsync);
-  const changes = closing.use("change marks", new ChangeTracker({ clock, random, logger, tasks, store: opened }), disposeAsync);
-  const store = trackedStore(opened, changes);
+  const fence = closing.use("write fence", new WriteFence({ clock, random, logger, tasks, store: opened }), disposeAsync);
+  const fenced = fencedStore(opened, fence);
+  const changes = closing.use("change marks", new ChangeTracker({ clock, random, logger, tasks, store: fenced }), disposeAsync);
+  const store = trackedStore(fenced, changes);
   const leases = await openLeases(config, parts, deps, store);
 
   const { retentionMs: keepMs, pendingTimeoutMs: pendingMs, epochIntervalMs: epochMs, maxRecordFormat } = config.storage;
@@ -99,6 +110,7 @@ export async function openStorage(config: Config, parts: NodeParts, deps: OpenSt
       changes,
       sharedRecordFormat: recordFormat,
       clusterPin,
+      allowsLeaseRecords: () => fence.allowsMaintenance,
       lostRecords: (path, limited) => recordsLostToStore(path, peers(), clock, limited),
       onWritten: (generation, previous) => void events.emit("written", generation, previous),
       gathered: afterPollPhase,
@@ -106,14 +118,20 @@ export async function openStorage(config: Config, parts: NodeParts, deps: OpenSt
   );
   closing.use("storage", storage, disposeAsync);
 
-  const checkCopy = (copy: StoreIdentity, limited: AbortSignal) => checkSourceStopped(copy, parts, calls, limited);
+  const admit = async (copy: UnservedCopy, limited: AbortSignal) => {
+    await checkSourceStopped(copy, parts, calls, limited);
+    return await admitCopy(copy, memoryOf(dataDir, copy.sourceId), { clock, random, store }, limited);
+  };
+  const onClaimed = (claimed: StoreIdentity, limited: AbortSignal) => fence.begin(claimed, limited);
   const namedByMember = location.clusterId !== undefined;
-  const identity = await verifyStore({ clock, random, logger, onWaiting, store, storage, checkCopy, namedByMember }, signal);
-  const { clusterId, originId } = identity;
+  const identity = await verifyStore({ clock, random, logger, onWaiting, store, storage, admit, onClaimed, namedByMember }, signal);
+  const { clusterId } = identity;
   checkClusterId(clusterId, location.clusterId);
   signal.throwIfAborted();
+  const { hasServed } = memoryOf(dataDir, clusterId);
   followMove(dataDir, identity);
   recordClusterId(dataDir, clusterId);
+  if (fence.isProvisional) logger.warn(provisionalWarning, { store: store.description });
   const probe = async (maxAgeMs: number, limited: AbortSignal) => await store.probe?.(maxAgeMs, limited);
   const storeWatch = new StoreWatch({ clock, random, logger, tasks, probe });
 
@@ -126,7 +144,7 @@ export async function openStorage(config: Config, parts: NodeParts, deps: OpenSt
   storage.cacheRefTablesIn(cache.refTables);
   const cacheWatch = new CacheWatch({ clock, random, logger, tasks, status, probe: () => cache.checkHealth() });
   await cacheWatch.task.runOnce(signal);
-  return { clusterId, originId, store, storeWatch, storage, leases, cache, cacheDir, cacheWatch };
+  return { ...identity, hasServed, fence, store, storeWatch, storage, leases, cache, cacheDir, cacheWatch };
 }
 
 /** Sets up the node's part in the protocol of read leases. It takes a lease itself if the store is a bucket, unless leases are turned off. */

@@ -57,7 +57,7 @@ export async function runTasks(config: Config, parts: NodeParts, cluster: Cluste
   const run = (list: readonly (PeriodicTask | undefined)[]) => Promise.all(list.flatMap((task) => task?.run(signal) ?? []));
 
   // Each share of the collection runs on one node at a time.
-  const isMine = (key: string) => views.current.ring.owners(key, 1)[0]?.name === name;
+  const isMine = (key: string) => stored.fence.allowsCollection && views.current.ring.owners(key, 1)[0]?.name === name;
   // A capped format keeps a rollback open, and no node of this version would witness the writes after it.
   const areMarksComplete = () => gossip.writableFormat() >= formatOf.changeMarks;
   const { gcIntervalMs, fullPassIntervalMs = defaultFullPassIntervalMs } = config.storage;
@@ -90,7 +90,7 @@ export async function runTasks(config: Config, parts: NodeParts, cluster: Cluste
     served.takeover.warmUp(signal),
     run(membershipTasks(config, parts, cluster)),
     run([stored.cacheWatch.task, stored.storeWatch.task, ...storeMaintenanceTasks({ clock, random, logger, tasks, store, storage })]),
-    run([served.revokedTokens.task, hookOutbox, garbage.task, garbage.memberWatch]),
+    run([stored.fence.task, gossip.moves.task, served.revokedTokens.task, hookOutbox, garbage.task, garbage.memberWatch]),
     run([database.openTask(databaseLocation, settings)]),
     withDatabase(),
   ]);

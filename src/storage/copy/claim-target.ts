@@ -3,11 +3,13 @@ import { clusterIdKey, isStoreKey, listPages, type ObjectStore } from "../../obj
 import { checkpointsPrefix, idByteCount, leasesPrefix, repositoriesPrefix } from "../records/keys.ts";
 import { readClusterId, reserveForCopy, unopenedCopy } from "../records/recorded-id.ts";
 import { type RecordedCopyState, readCopyState, writeCopyState } from "./copy-state.ts";
+import { hasRunningNode } from "./heartbeats.ts";
 import { hasPrefix } from "./listing.ts";
 import { checkLayout } from "./other-layout.ts";
 import { type CopyDeps, takenOver } from "./pass.ts";
 import { checkNotDiverged } from "./repository-copier.ts";
 import { identityOfServed } from "./store-identity.ts";
+import { fenceWaitMs } from "./write-fence.ts";
 
 /** Keys that belong to the nodes which run on one store. */
 export const transientPrefixes: readonly string[] = ["probe/", leasesPrefix, checkpointsPrefix];
@@ -16,6 +18,8 @@ export const transientPrefixes: readonly string[] = ["probe/", leasesPrefix, che
 export interface SourceIdentity {
   readonly clusterId: string;
   readonly originId: string;
+  /** Whether it is a copy on which no node has started, such as a backup. */
+  readonly isUnopened?: boolean;
 }
 
 /** Errors: `failed_precondition` if the source holds no cluster, or is a copy of which no pass has finished. */
@@ -29,10 +33,10 @@ export async function identifySource(deps: Omit<CopyDeps, "target">, signal: Abo
   if (id !== unopenedCopy) return await identityOfServed(id, chain, signal);
   const state = await readCopyState(chain, signal);
   if (!state?.hasFinished) throw refusal("the source is an unfinished copy; finish that copy first", deps.source);
-  return state;
+  return { clusterId: state.clusterId, originId: state.originId, isUnopened: state.phase !== "served" && !state.isProvisional };
 }
 
-/** The target's state; undefined if no pass has begun. Writes nothing. Errors: `failed_precondition`, `cluster_mismatch`. */
+/** The target's state; undefined if no pass has begun. Changes no data. Errors: `failed_precondition`, `cluster_mismatch`. */
 export async function inspectTarget(source: SourceIdentity, deps: CopyDeps, signal: AbortSignal): Promise<RecordedCopyState | undefined> {
   const { target } = deps;
   const chain = { ...deps, store: target };
@@ -56,6 +60,9 @@ export async function inspectTarget(source: SourceIdentity, deps: CopyDeps, sign
     throw refusal("the target is the source itself, or a copy that another tool made; copy to an empty store", target);
   }
   if (!state || state.phase === "served") throw refusal("nodes serve the target, or have served it; copy to an empty store", target);
+  if (state.isProvisional && (await hasRunningNode(chain, fenceWaitMs, signal))) {
+    throw refusal("nodes serve the target; if it is a backup, stop them before a client writes to it, and copy again", target);
+  }
   await checkLayout(target, signal);
   await checkNotDiverged(deps, comparableSince(state, source), signal);
   return state;
@@ -79,6 +86,7 @@ export async function claimTarget(
     currentAtMs: before ? comparableSince(before, source) : startedAtMs,
     hasFinished: before?.hasFinished ?? false,
     isClean: false,
+    isRestore: source.isUnopened === true,
   } as const;
   const claimed = await writeCopyState(before, state, { ...deps, store: deps.target }, signal);
   if (!claimed) throw takenOver();

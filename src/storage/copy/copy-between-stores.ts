@@ -3,9 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CodedError } from "../../base/index.ts";
 import { readStoreTime, selfTestStore } from "../../objectstore/index.ts";
+import { readRecordedId } from "../records/recorded-id.ts";
 import { claimTarget, identifySource, inspectTarget } from "./claim-target.ts";
 import { isCurrentState, writeCopyState } from "./copy-state.ts";
 import { mirrorStore } from "./mirror-store.ts";
+import { checkMovable, isMovedTo, stopWrites } from "./move-source.ts";
 import { withFannedOutSlots } from "./other-layout.ts";
 import { type CopyCounts, type CopyDeps, type CopyObserver, Pass, takenOver } from "./pass.ts";
 
@@ -15,38 +17,56 @@ export const requestMarginMs: number = 2 * 60_000;
 const maxClockSkewMs = 15 * 60_000;
 const selfTestTimeoutMs = 60_000;
 
+/** Callbacks, and whether to move. */
+export interface CopyRequest extends CopyObserver {
+  /** After a pass without damage: mark the source as moved, so that it takes no more writes, and run another pass. */
+  readonly move?: boolean | undefined;
+  /** Called if the source is marked as moved, or is about to be, with the location of the store that replaces it. */
+  readonly onMoved?: ((target: string) => void) | undefined;
+}
+
 /**
- * Runs one pass that makes the target a copy of the source, which nodes may be serving. Damage in the source is counted, and does not stop
- * the pass. Errors: `failed_precondition` and `cluster_mismatch` for stores that it refuses; `conflict`, `store_unavailable`.
+ * Makes the target a copy of the source, which nodes may be serving. Damage in the source is counted, and does not stop a pass. Errors:
+ * `failed_precondition` and `cluster_mismatch` for stores that it refuses; `conflict`, `store_unavailable`.
  */
-export async function copyBetweenStores(observer: CopyObserver, stores: CopyDeps, signal: AbortSignal): Promise<CopyCounts> {
+export async function copyBetweenStores(request: CopyRequest, stores: CopyDeps, signal: AbortSignal): Promise<CopyCounts> {
   const deps = { ...stores, source: withFannedOutSlots(stores.source) };
-  const chain = { ...deps, store: deps.target };
+  const onSource = { ...deps, store: deps.source };
+  const onTarget = { ...deps, store: deps.target };
   const source = await identifySource(deps, signal);
   const before = await inspectTarget(source, deps, signal);
+  if (request.move) await checkMovable(before?.clusterId, onSource, signal);
+  const movedTo = (await readRecordedId(deps.source, signal))?.movedTo;
+  if (movedTo) request.onMoved?.(movedTo.description);
   if (!before) await checkGuarantees(deps, signal);
   const startedAtMs = await earliestSourceTime(deps, signal);
   const state = await claimTarget(before, source, startedAtMs, deps, signal);
 
   await using tempDir = await makeTempDir(state.clusterId);
-  const pass = new Pass(
-    {
-      ...observer,
-      currentAtMs: state.currentAtMs,
-      startedAtMs,
-      checksNewest: before?.isClean === false,
-      tempDir: tempDir.path,
-      isCurrent: (limited) => isCurrentState(state, chain, limited),
-    },
-    deps,
-  );
+  const isCurrent = (limited: AbortSignal) => isCurrentState(state, onTarget, limited);
+  const common = { onProgress: request.onProgress, onDamaged: request.onDamaged, startedAtMs, tempDir: tempDir.path, isCurrent };
+  let pass = new Pass({ ...common, currentAtMs: state.currentAtMs, checksNewest: before?.isClean === false }, deps);
   await mirrorStore(pass, signal);
+
+  // Nodes cannot repair a marked store, so damage ends a move here, unless the operator repeats one that has marked it.
+  const moves = request.move === true && (pass.counts.damaged === 0 || movedTo !== undefined);
+  if (moves) {
+    if (!(await isCurrent(signal))) throw takenOver();
+    if (!movedTo) request.onMoved?.(deps.target.description);
+    await stopWrites(source.clusterId, { clusterId: state.clusterId, description: deps.target.description }, onSource, signal);
+    const { copied, copiedBytes, deleted, damaged } = pass.counts;
+    pass = new Pass({ ...common, currentAtMs: damaged === 0 ? startedAtMs : state.currentAtMs, checksNewest: damaged > 0 }, deps);
+    pass.count({ copied, copiedBytes, deleted });
+    await mirrorStore(pass, signal);
+  }
+  const isMove = (moves || before?.isMove === true) && (await isMovedTo(state.clusterId, onSource, signal));
+  if (moves && !isMove) throw new CodedError("conflict", "the mark on the source was removed during the move; run it again");
 
   const isClean = pass.counts.damaged === 0;
   // The next pass reads again what this one found damaged.
   const currentAtMs = isClean ? startedAtMs : state.currentAtMs;
-  if (!(await writeCopyState(state, { ...state, phase: "finished", currentAtMs, hasFinished: true, isClean }, chain, signal)))
-    throw takenOver();
+  const finished = { ...state, phase: "finished", currentAtMs, hasFinished: true, isClean, isMove } as const;
+  if (!(await writeCopyState(state, finished, onTarget, signal))) throw takenOver();
   return pass.counts;
 }
 

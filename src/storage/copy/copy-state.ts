@@ -1,5 +1,6 @@
 import { CodedError, parseJson } from "../../base/index.ts";
-import type { StoreDeps } from "../../objectstore/index.ts";
+import { findObject, type StoreDeps } from "../../objectstore/index.ts";
+import { ifDamaged } from "../records/damage-error.ts";
 import { copyStatePrefix, isId } from "../records/keys.ts";
 import { type ChainRecord, RecordChain } from "../records/record-chain.ts";
 
@@ -21,6 +22,14 @@ export interface CopyState {
   readonly hasFinished: boolean;
   /** Whether the last pass finished and found no damage. */
   readonly isClean: boolean;
+  /** Whether the last pass completed a move: its source was marked, and took no more writes. */
+  readonly isMove?: boolean;
+  /** Whether no node had opened the last pass's source, as in a restore from a backup. */
+  readonly isRestore?: boolean;
+  /** In phase `finished`: nodes have started on the copy since the last pass, but no client has written to it. */
+  readonly isProvisional?: boolean;
+  /** In phase `served`: nodes collect no garbage by themselves before this time. */
+  readonly keepsGarbageUntilMs?: number;
 }
 
 /** A state, and the record that the next state must follow. */
@@ -60,6 +69,31 @@ export async function writeCopyState(
 /** Whether no other process has replaced this state. */
 export async function isCurrentState({ record }: RecordedCopyState, deps: StoreDeps, signal: AbortSignal): Promise<boolean> {
   return (await new RecordChain(copyStatePrefix, deps).read(record.n + 1, signal)) === undefined;
+}
+
+/** How a copy has been updated since its first pass finished. Times are on the store's clock. */
+export interface CopyHistory {
+  /** The number of later passes. One that was interrupted counts half. */
+  readonly updates: number;
+  readonly firstFinishedAtMs: number;
+  readonly lastFinishedAtMs: number;
+}
+
+/** Derived from the records alone, so that it covers the passes of earlier releases. Errors: `store_unavailable`. */
+export async function readCopyHistory({ record }: RecordedCopyState, deps: StoreDeps, signal: AbortSignal): Promise<CopyHistory> {
+  const chain = new RecordChain(copyStatePrefix, deps);
+  const hasFinished = async (n: number) => {
+    const state = parseJson((await chain.read(n, signal).catch(ifDamaged(undefined)))?.body ?? "");
+    return isCopyState(state) && state.hasFinished;
+  };
+  let first = 1;
+  while (first < record.n && !(await hasFinished(first))) first++;
+  const writtenAtMs = async (n: number) => (await findObject(deps.store, stateKey(n), signal))?.lastModifiedMs ?? deps.clock.now();
+  return { updates: (record.n - first) / 2, firstFinishedAtMs: await writtenAtMs(first), lastFinishedAtMs: await writtenAtMs(record.n) };
+}
+
+function stateKey(n: number): string {
+  return copyStatePrefix + (Number.MAX_SAFE_INTEGER - n).toString(16).padStart(14, "0");
 }
 
 function isCopyState(value: unknown): value is CopyState {

@@ -11,11 +11,12 @@ import {
   redactStoreUrl,
 } from "../../objectstore/index.ts";
 import { repositoriesPrefix } from "../records/keys.ts";
-import { copyBetweenStores } from "./copy-between-stores.ts";
-import type { CopyCounts, CopyObserver } from "./pass.ts";
+import { type CopyRequest, copyBetweenStores } from "./copy-between-stores.ts";
+import { type Activation, activate } from "./move-source.ts";
+import type { CopyCounts } from "./pass.ts";
 
 /** The URLs of two stores, as in `object_storage.url`, and callbacks. */
-export interface CopyStoreOptions extends CopyObserver {
+export interface CopyStoreOptions extends CopyRequest {
   readonly from: string;
   readonly to: string;
 }
@@ -31,6 +32,13 @@ export async function copyStore(options: CopyStoreOptions, deps: OpenObjectStore
   await using source = await openSource(from, "FROM", deps);
   await using target = await openObjectStore(to, deps).catch(blame("TO"));
   return await copyBetweenStores(options, { ...deps, source, target }, signal);
+}
+
+/** Opens a store, and undoes its move or makes it a served copy. Errors: `bad_config`, and those of `activate`. */
+export async function activateStore(url: string, deps: OpenObjectStoreDeps, signal: AbortSignal): Promise<Activation> {
+  checkUrl(url, "STORE");
+  await using store = await openObjectStore(url, deps, { create: false }).catch(blame("STORE"));
+  return await activate({ ...deps, store }, signal);
 }
 
 /** Opens an existing store to read it. Errors name `argument`: `bad_config`, `failed_precondition`. */

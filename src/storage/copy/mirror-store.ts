@@ -1,5 +1,6 @@
 import { clusterIdKey } from "../../objectstore/index.ts";
 import { copyStatePrefix, poolsPrefix, repositoriesPrefix } from "../records/keys.ts";
+import { parseRevocationKey } from "../records/revocation-key.ts";
 import { transientPrefixes } from "./claim-target.ts";
 import { foldersOf, forEachFolder, type Listings, listBoth } from "./listing.ts";
 import type { Pass } from "./pass.ts";
@@ -27,7 +28,7 @@ export async function mirrorStore(pass: Pass, signal: AbortSignal): Promise<void
       pass.count({ foldersDone: pass.counts.foldersDone < pass.counts.folders ? 1 : 0 });
     };
     await forEachFolder(deps, prefix, counted, signal);
-    await mirrorObjects(await listBoth(deps, prefix, signal, "/"), transfer, signal);
+    await mirrorObjects(await listBoth(deps, prefix, signal, "/"), pass, transfer, signal);
   };
   await mirrorFolders(repositoriesPrefix, (folder, limited) => new RepositoryCopier(folder, { pass, transfer, pools }).run(limited));
   await mirrorFolders(poolsPrefix, (folder, limited) => pools.mirror(folder, limited));
@@ -37,25 +38,28 @@ export async function mirrorStore(pass: Pass, signal: AbortSignal): Promise<void
     if (!skipped.includes(folder)) await mirrorTree(folder, pass, transfer, limited);
   };
   await forEachFolder(deps, "", mirrorOther, signal);
-  await mirrorObjects(rootObjects, transfer, signal);
+  await mirrorObjects(rootObjects, pass, transfer, signal);
 }
 
 /** Mirrors a top-level folder, one subfolder at a time. */
-async function mirrorTree(folder: string, { deps }: Pass, transfer: Transfer, signal: AbortSignal): Promise<void> {
+async function mirrorTree(folder: string, pass: Pass, transfer: Transfer, signal: AbortSignal): Promise<void> {
+  const { deps } = pass;
   const direct = await listBoth(deps, folder, signal, "/");
   if (holdsStore(direct)) return;
-  await mirrorObjects(direct, transfer, signal);
+  await mirrorObjects(direct, pass, transfer, signal);
   const mirrorSubfolder = async (subfolder: string, limited: AbortSignal) => {
     const listings = await listBoth(deps, subfolder, limited);
-    if (!holdsStore(listings)) await mirrorObjects(listings, transfer, limited);
+    if (!holdsStore(listings)) await mirrorObjects(listings, pass, transfer, limited);
   };
   await forEachFolder(deps, folder, mirrorSubfolder, signal);
 }
 
-async function mirrorObjects(listings: Listings, transfer: Transfer, signal: AbortSignal): Promise<void> {
+async function mirrorObjects(listings: Listings, { options }: Pass, transfer: Transfer, signal: AbortSignal): Promise<void> {
   const outdated = transfer.outdated(listings).filter(({ key }) => key !== clusterIdKey);
   await transfer.copyAll(listings, signal, outdated);
-  const deleted = surplus(listings).filter((key) => key !== clusterIdKey && !permanentPattern.test(key));
+  // No node deletes a revocation this early either.
+  const isKept = (key: string) => permanentPattern.test(key) || (parseRevocationKey(key)?.keptUntilMs ?? 0) > options.startedAtMs;
+  const deleted = surplus(listings).filter((key) => key !== clusterIdKey && !isKept(key));
   await transfer.deleteAll(deleted, signal);
 }
 

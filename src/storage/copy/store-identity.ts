@@ -1,7 +1,7 @@
 import { CodedError } from "../../base/index.ts";
 import type { StoreDeps } from "../../objectstore/index.ts";
 import { ifDamaged } from "../records/damage-error.ts";
-import { readClusterId, readOrCreateClusterId, unopenedCopy, writeClusterId } from "../records/recorded-id.ts";
+import { readOrCreateClusterId, readRecordedId, unlessMoved, unopenedCopy, writeClusterId } from "../records/recorded-id.ts";
 import { type CopyState, type RecordedCopyState, readCopyState, writeCopyState } from "./copy-state.ts";
 import { checkLayout } from "./other-layout.ts";
 
@@ -17,34 +17,46 @@ export interface StoreIdentity {
 
 /**
  * The cluster in a store that nodes can serve; undefined if it holds none yet. Writes nothing. Errors: `failed_precondition` for an
- * unfinished copy or the wrong key layout; `store_unavailable`, `corrupt`.
+ * unfinished copy, a moved store or the wrong key layout; `store_unavailable`, `corrupt`.
  */
 export async function readStoreIdentity(deps: StoreDeps, signal: AbortSignal): Promise<StoreIdentity | undefined> {
   await checkLayout(deps.store, signal);
-  const id = await readClusterId(deps.store, signal);
-  if (id === unopenedCopy) return identityOf(await readFinishedCopy(deps, signal));
-  return id === undefined ? undefined : await identityOfServed(id, deps, signal);
+  const recorded = await readRecordedId(deps.store, signal);
+  if (!recorded) return undefined;
+  const id = unlessMoved(recorded, deps.store);
+  return id === unopenedCopy ? identityOf(await readFinishedCopy(deps, signal)) : await identityOfServed(id, deps, signal);
+}
+
+/** A finished copy that can still be the target of a pass. */
+export interface UnservedCopy extends StoreIdentity {
+  readonly state: RecordedCopyState;
+}
+
+export interface ClaimDeps extends StoreDeps {
+  /** Decides how a copy is opened, or refuses it by throwing. Default: for good. */
+  readonly admit?: (copy: UnservedCopy, signal: AbortSignal) => Promise<"served" | "provisional">;
 }
 
 /**
- * Prepares a store for a node: founds a cluster in a new store, and marks a copy as served, which ends its use as a target.
- * `checkCopy` may refuse that first. Errors: as `readStoreIdentity`; `outcome_unknown`; those of `checkCopy`.
+ * Prepares a store for a node: founds a cluster in a new store, and marks a copy as provisional or as served, which ends its use as a
+ * target. Errors: as `readStoreIdentity`; `outcome_unknown`; those of `admit`.
  */
-export async function claimStore(
-  deps: StoreDeps & { readonly checkCopy?: (identity: StoreIdentity, signal: AbortSignal) => Promise<void> },
-  signal: AbortSignal,
-): Promise<StoreIdentity> {
+export async function claimStore(deps: ClaimDeps, signal: AbortSignal): Promise<StoreIdentity> {
   const { store, random } = deps;
   await checkLayout(store, signal);
   const id = await readOrCreateClusterId(store, random, signal);
   if (id !== unopenedCopy) return await identityOfServed(id, deps, signal);
-  let state = await readFinishedCopy(deps, signal);
-  if (state.phase !== "served") await deps.checkCopy?.(identityOf(state), signal);
-  while (state.phase !== "served") {
-    state = (await writeCopyState(state, { ...state, phase: "served" }, deps, signal)) ?? (await readFinishedCopy(deps, signal));
+  for (;;) {
+    const state = await readFinishedCopy(deps, signal);
+    const identity = identityOf(state);
+    if (state.phase === "served") {
+      await writeClusterId(store, state.clusterId, signal);
+      return identity;
+    }
+    if ((await deps.admit?.({ ...identity, state }, signal)) !== "provisional") {
+      await writeCopyState(state, { ...state, phase: "served" }, deps, signal);
+    } else if (state.isProvisional || (await writeCopyState(state, { ...state, isProvisional: true }, deps, signal))) return identity;
   }
-  await writeClusterId(store, state.clusterId, signal);
-  return identityOf(state);
 }
 
 /** The identity of a store whose `cluster-id` is an id. A damaged copy state must not keep nodes from serving it. */

@@ -197,15 +197,16 @@ describe.each(damages)("other keys: %s", (how) => {
     expect(read).not.toBe(secret);
   });
 
-  test("a revocation holds on a node that has read it, and on a new node unless it was deleted", async () => {
+  test("a revocation holds on a node that has read it, which writes it again for a new node", async () => {
     const store = new MemoryObjectStore();
     const deps = { store, clock: systemClock, logger: silentLogger, view: expect.unreachable, recordFormat: () => formatOf.protection };
     const start = () => new RevokedTokens({ acceptsTokens: true }, { ...deps, random: noJitter });
     const [warm, cold, digest] = [start(), start(), "a".repeat(64)];
     await warm.add(digest, Date.UTC(2100, 0), neverAborted);
     await damage(store, (await keysOf(store))[0] as string, how);
-    await Promise.all([warm.refresh(neverAborted), cold.refresh(neverAborted)]);
-    expect([warm.has(digest), cold.has(digest)]).toEqual([true, how !== "delete"]);
+    await warm.refresh(neverAborted);
+    await cold.refresh(neverAborted);
+    expect([warm.has(digest), cold.has(digest)]).toEqual([true, true]);
   });
 
   test("an attachment is not read with other content", async () => {

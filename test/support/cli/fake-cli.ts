@@ -150,6 +150,7 @@ export async function runFakeCli(
     hasPassword,
     copyStore: refuse("a store copy"),
     openStoreReader: refuse("a backup"),
+    activateStore: refuse("the activation of a store"),
     rebuildCatalog: refuse("rebuildCatalog"),
     runHook: refuse("a child process"),
     connect: refuse("a connection"),

@@ -18,11 +18,14 @@ export class CopyScene {
   readonly source = this.newStore();
   readonly target = this.newStore();
   readonly storage = provenStorage(this.source);
+  /** Called when the copy begins to sleep. */
+  onSleep: ((delayMs: number) => unknown) | undefined;
   readonly clock: Clock = {
     now: () => this.nowMs,
     monotonic: () => this.nowMs,
     timer: (delayMs, callback) => systemClock.timer(delayMs, callback),
     sleep: async (delayMs) => {
+      await this.onSleep?.(delayMs);
       this.nowMs += delayMs;
     },
   };
@@ -47,13 +50,17 @@ export class CopyScene {
   }
 
   /** Runs one pass. Returns its counts, the damage that it reported, and its requests. */
-  async copy(how: { from?: MemoryObjectStore; to?: MemoryObjectStore; onSource?: Intercept; onTarget?: Intercept } = {}) {
+  async copy(how: { move?: boolean; from?: MemoryObjectStore; to?: MemoryObjectStore; onSource?: Intercept; onTarget?: Intercept } = {}) {
     this.nowMs += hourMs;
     const source = this.newStore(how.onSource, (how.from ?? this.source).objects);
     const target = this.newStore(how.onTarget, (how.to ?? this.target).objects);
     const damage: string[] = [];
     const observer = { onProgress: () => {}, onDamaged: (key: string, problem: string) => void damage.push(`${key}: ${problem}`) };
-    const counts = await copyBetweenStores(observer, { source, target, clock: this.clock, random: systemRandom }, neverAborted);
+    const counts = await copyBetweenStores(
+      { ...observer, move: how.move },
+      { source, target, clock: this.clock, random: systemRandom },
+      neverAborted,
+    );
     return { ...counts, damage, sourceRequests: source.requests, targetRequests: target.requests };
   }
 

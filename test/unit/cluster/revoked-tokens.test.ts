@@ -1,12 +1,13 @@
 import { expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
-import { RevokedTokens } from "../../../src/cluster/index.ts";
+import { persistedRevocations, RevokedTokens } from "../../../src/cluster/index.ts";
 import { checkEnforced } from "../../../src/grpc/services/cluster/check-enforced.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import type { MemberInfo } from "../../../src/routing/index.ts";
 import type { FormatPin } from "../../../src/storage/index.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
 import { simRandom } from "../../support/base/sim-random.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 import { memberInfo, memberView } from "../../support/cluster/member-view.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 
@@ -122,4 +123,31 @@ test("a node without token keys sends no requests", async () => {
   const revoked = node({ acceptsTokens: false });
   await revoked.refresh(neverAborted);
   expect([store.requests, revoked.checks, revoked.task]).toEqual([[], [], undefined]);
+});
+
+test("a lost revocation is written again, also after a restart, and a failure to do so fails the check", async () => {
+  await using dir = await tempDir();
+  const { clock, tomorrow } = scene();
+  let isReadOnly = false;
+  const store = new MemoryObjectStore({ intercept: (op) => (isReadOnly && op === "put" ? "dropped" : undefined) });
+  const start = (clusterId = "c1") => {
+    const persisted = persistedRevocations(dir.path, clusterId, silentLogger);
+    const deps = { store, clock, random: simRandom(1), logger: silentLogger, view: () => memberView("n1", [], []), recordFormat: () => 6 };
+    return new RevokedTokens({ acceptsTokens: true }, { ...deps, persisted });
+  };
+  const running = start();
+  await running.add(digest("a"), tomorrow, neverAborted);
+  const keys = [...store.objects.keys()];
+  const afterLoss = async (node: RevokedTokens) => {
+    store.objects.clear();
+    await node.refresh(neverAborted);
+    return [node.has(digest("a")), [...store.objects.keys()], node.checks[0]?.ok];
+  };
+  expect(await afterLoss(running)).toEqual([true, keys, true]);
+  expect(await afterLoss(start())).toEqual([true, keys, true]);
+  expect(await afterLoss(start("another cluster"))).toEqual([false, [], true]);
+  isReadOnly = true;
+  expect(await afterLoss(running)).toEqual([true, [], false]);
+  await clock.advance(3 * dayMs);
+  expect(await afterLoss(running)).toEqual([true, [], true]);
 });

@@ -18,6 +18,11 @@ export interface BootstrapResponse {
   'endpoints'?: (_gitaly_gossip_v1_Endpoints | null);
   'storageName'?: (string);
   'lacksStoreProbe'?: (boolean);
+  'originId'?: (string);
+  'sourceId'?: (string);
+  'movedFrom'?: (string)[];
+  'isFenced'?: (boolean);
+  'databaseId'?: (string);
 }
 
 export interface BootstrapResponse__Output {
@@ -35,4 +40,9 @@ export interface BootstrapResponse__Output {
   'endpoints': (_gitaly_gossip_v1_Endpoints__Output | null);
   'storageName': (string);
   'lacksStoreProbe': (boolean);
+  'originId': (string);
+  'sourceId': (string);
+  'movedFrom': (string)[];
+  'isFenced': (boolean);
+  'databaseId': (string);
 }
