@@ -106,4 +106,13 @@ export const migrations: readonly Migration[] = [
         ADD COLUMN full_pass_after text;
     `,
   },
+  /** The repositories that a comparison could not read. Earlier releases kept no note of them, so a full pass follows. */
+  {
+    version: 8,
+    name: "unreadable",
+    sql: `
+      CREATE TABLE gitaly.unreadable (name text COLLATE "C" PRIMARY KEY, is_path boolean NOT NULL);
+      UPDATE gitaly.reconciliation SET covered_until = NULL;
+    `,
+  },
 ];

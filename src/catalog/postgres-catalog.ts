@@ -39,7 +39,9 @@ export interface CatalogOptions {
    * ms.
    */
   readonly healthIntervalMs: number;
-  /** Time limit of `find` and `list`. Default 2500 ms. */
+  /** `find` and `list` wait this long for a database that is still starting. Default 20000 ms. */
+  readonly startWaitMs: number;
+  /** Time limit of a read. Default 2500 ms. */
   readonly readTimeoutMs: number;
   /** `createCatalog` waits this long for the schema, then returns without it. Default 5000 ms. */
   readonly startTimeoutMs: number;
@@ -56,6 +58,7 @@ const defaultCatalogOptions: CatalogOptions = {
   retryDelayMs: 100,
   maxRetryDelayMs: 10_000,
   healthIntervalMs: 5000,
+  startWaitMs: 20_000,
   readTimeoutMs: 2500,
   startTimeoutMs: 5000,
   closeTimeoutMs: 2000,
@@ -68,6 +71,8 @@ export interface CatalogDatabase {
   readonly balancer: LoadBalancer | undefined;
   /** Why it is not open. */
   readonly problem: string;
+  /** Resolves when the first attempt to open it has ended, or if there is none to open. Default: it has. */
+  readonly tried?: Promise<void>;
   /** Errors: the signal's reason. */
   whenOpen(signal: AbortSignal): Promise<LoadBalancer>;
 }
@@ -98,6 +103,9 @@ class PostgresCatalog implements Catalog {
   readonly #stopped: Promise<unknown>;
   #health = { ok: false, message: "not checked yet" };
   readonly #migrated = deferred();
+  /** Resolves when the database has first responded, or failed to. */
+  readonly #started = deferred();
+  #isStarting = true;
   #schemaReady = false;
   #databaseId: string | undefined;
   /** Resolves after the next write, or when the database becomes unhealthy. */
@@ -120,6 +128,7 @@ class PostgresCatalog implements Catalog {
       gauge.set(this.#queue.size),
     );
     const { signal } = this.#stop;
+    void Promise.resolve(deps.database.tried).then(() => deps.database.balancer ?? this.#endStart());
     this.#writer = new PeriodicTask(
       {
         name: "catalog_writer",
@@ -155,6 +164,7 @@ class PostgresCatalog implements Catalog {
 
   async find(path: string, signal: AbortSignal, caller: CatalogCaller = {}): Promise<CatalogEntry | undefined> {
     const work = (signal: AbortSignal) => selectByPath(this.#balancer, path, optionsOf(caller, signal));
+    await this.#whenStarted(signal);
     return await this.#read(pathKey(path), caller, work, signal);
   }
 
@@ -165,6 +175,7 @@ class PostgresCatalog implements Catalog {
     // PostgreSQL refuses such a text, which would look like an unavailable database.
     if (`${query.prefix}${query.after}`.includes("\0")) throw new CodedError("invalid_argument", "paths have no NUL bytes");
     const work = (signal: AbortSignal) => selectPage(this.#balancer, query, optionsOf(caller, signal));
+    await this.#whenStarted(signal);
     return await this.#read(listKey, caller, work, signal);
   }
 
@@ -223,6 +234,7 @@ class PostgresCatalog implements Catalog {
       await this.flush(deadline.signal).catch(() =>
         this.#deps.logger.warn("catalog changes were not written", { pending: this.#queue.size }),
       );
+      this.#endStart();
       this.#stop.abort(new CodedError("node_unavailable", "the catalog is closed"));
     }
     await this.#stopped;
@@ -232,6 +244,18 @@ class PostgresCatalog implements Catalog {
     const { balancer, problem } = this.#deps.database;
     if (balancer) return balancer;
     throw new CodedError("database_unavailable", "the catalog has no database", { reason: problem }, { retryAfterMs: 1000 });
+  }
+
+  /** A node is ready before its database is. Errors: the signal's reason. */
+  async #whenStarted(signal: AbortSignal): Promise<void> {
+    if (!this.#isStarting) return;
+    using deadline = startDeadline(this.#deps.clock, this.#options.startWaitMs, signal);
+    await abortable(this.#started.promise, deadline.signal).catch(() => signal.throwIfAborted());
+  }
+
+  #endStart(): void {
+    this.#isStarting = false;
+    this.#started.resolve();
   }
 
   #hurry(): void {
@@ -289,6 +313,8 @@ class PostgresCatalog implements Catalog {
       this.#health = { ok: false, message: error instanceof Error ? error.message : "unknown" };
       this.#progress();
       throw error;
+    } finally {
+      this.#endStart();
     }
   }
 
@@ -345,6 +371,7 @@ class PostgresCatalog implements Catalog {
     const { healthIntervalMs } = this.#options;
     using _timer = this.#deps.clock.timer(healthIntervalMs, () => {
       this.#health = { ok: false, message: `the catalog's database has not responded for ${healthIntervalMs} ms` };
+      this.#endStart();
       this.#progress();
     });
     return await work();

@@ -42,6 +42,15 @@ export function goesBack({ row, seen }: Repair): boolean {
   return seen !== undefined && (row.generation < seen.generation || (row.removed && row.generation === seen.generation));
 }
 
+/** A healthy node has written a change to the catalog this long after it committed it. */
+const writeDelayMs = 2000;
+
+/** Whether a healthy cluster needs this repair too: the record's writer is about to make it, or the record changes nothing that is listed. */
+export function isRoutine({ row, seen }: Repair, nowMs: number): boolean {
+  if (seen && row.generation <= seen.generation) return false;
+  return Math.abs(nowMs - row.updatedAtMs) < writeDelayMs || (seen !== undefined && isRight({ ...seen, generation: row.generation }, row));
+}
+
 function isRight(seen: CatalogChange, truth: CatalogChange): boolean {
   if (seen.removed !== truth.removed || seen.generation !== truth.generation || seen.repoId !== truth.repoId) return false;
   return truth.removed || compared.every((field) => seen[field] === truth[field]);

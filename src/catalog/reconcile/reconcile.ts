@@ -2,9 +2,10 @@ import { type Clock, type Code, CodedError, linkSignals, sharedAbortController }
 import type { LoadBalancer } from "../../db/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { CatalogChange } from "../statements.ts";
-import { goesBack, planRepair, type Repair, type RepairKind } from "./plan.ts";
+import { goesBack, isRoutine, planRepair, type Repair, type RepairKind } from "./plan.ts";
 import type { RepositorySource, StoredName } from "./repository-source.ts";
 import { rowsAfter, rowsOf, writeRepairs } from "./rows.ts";
+import { forgetUnreadable, nameOf, noteUnreadable, type RepositoryKey, unreadableAfter } from "./unreadable.ts";
 
 /** How thoroughly and how fast the catalog is compared with the object store. */
 export interface ReconcileOptions {
@@ -12,7 +13,7 @@ export interface ReconcileOptions {
    * True: reads every record, compares every column, and removes rows that the store never had, after it has listed the
    * whole store.
    * False: checks a row only if the store has a newer record, which costs one small request per row, and removes only
-   * rows that the store marks as removed.
+   * rows that the store marks as removed. Retries the repositories that earlier comparisons could not read.
    */
   readonly thorough: boolean;
   /** Counts the repairs without writing them. Default false. */
@@ -54,7 +55,7 @@ export interface ReconcileCounts extends Readonly<Record<RepairKind, number>> {
   readonly lookedUp: number;
   /** Rows that another process changed meanwhile. They stay unchanged. */
   readonly overtaken: number;
-  /** Repositories whose newest record cannot be read. Their rows stay unchanged. */
+  /** Repositories whose newest record cannot be read. Their rows stay unchanged until a later comparison can read it. */
   readonly damaged: number;
 }
 
@@ -90,6 +91,8 @@ class Reconciliation {
   readonly #options: ReconcileOptions;
   readonly #deps: ReconcileDeps;
   readonly #startedMs: number;
+  /** The names of the repositories that this comparison could not read. */
+  readonly #unreadable = new Set<string>();
   #looks = 0;
   readonly #counts = { stored: 0, rows: 0, lookedUp: 0, added: 0, noted: 0, corrected: 0, removed: 0, overtaken: 0, damaged: 0 };
 
@@ -107,29 +110,41 @@ class Reconciliation {
         await this.#pageDone(0, signal);
       }
     }
-    await this.#compareChanged(signal);
-    if (this.#options.after === undefined) return this.#counts;
-    await this.#compareRows(this.#options.after, signal);
-    await this.#addMissing(signal);
+    const { changed, pageSize, after, thorough } = this.#options;
+    for (let at = 0; at < changed.length; at += pageSize) await this.#compareNames(changed.slice(at, at + pageSize), false, signal);
+    if (after !== undefined) {
+      await this.#compareRows(after, signal);
+      await this.#addMissing(signal);
+    }
+    if (!thorough) await this.#retryUnreadable(signal);
     return this.#counts;
   }
 
-  async #compareChanged(signal: AbortSignal): Promise<void> {
-    const { changed, pageSize } = this.#options;
-    for (let at = 0; at < changed.length; at += pageSize) {
-      const names = changed.slice(at, at + pageSize);
-      // Only its record tells the path of a hashed name.
-      const hashed = await this.#truths(
-        names.filter(({ path }) => path === undefined),
-        signal,
-      );
-      const paths = [...names.flatMap(({ path }) => path ?? []), ...hashed.flatMap(({ truth }) => truth?.path ?? [])];
-      const rows = await rowsOf(this.#deps.database, paths, signal);
-      await this.#repair(await this.#compared(rows, false, signal), signal);
-      await this.#addMissingOf(names, signal);
-      this.#counts.rows += rows.length;
-      await this.#pageDone(names.length, signal);
+  async #retryUnreadable(signal: AbortSignal): Promise<void> {
+    const { database } = this.#deps;
+    const notFailed = (names: readonly RepositoryKey[]) => names.filter((name) => !this.#unreadable.has(nameOf(name)));
+    for (let after = ""; ; ) {
+      const page = await unreadableAfter(database, after, this.#options.pageSize, signal);
+      const last = page.at(-1);
+      if (!last) return;
+      await this.#compareNames(notFailed(page), true, signal);
+      await forgetUnreadable(database, notFailed(page), signal);
+      after = nameOf(last);
     }
+  }
+
+  async #compareNames(names: readonly RepositoryKey[], thorough: boolean, signal: AbortSignal): Promise<void> {
+    // Only its record tells the path of a hashed name.
+    const hashed = await this.#truths(
+      names.filter(({ path }) => path === undefined),
+      signal,
+    );
+    const paths = [...names.flatMap(({ path }) => path ?? []), ...hashed.flatMap(({ truth }) => truth?.path ?? [])];
+    const rows = await rowsOf(this.#deps.database, paths, signal);
+    await this.#repair(await this.#compared(rows, thorough, signal), signal);
+    await this.#addMissingOf(names, signal);
+    this.#counts.rows += rows.length;
+    await this.#pageDone(names.length, signal);
   }
 
   async #compareRows(from: string, signal: AbortSignal): Promise<void> {
@@ -159,7 +174,7 @@ class Reconciliation {
   }
 
   /** Adds missing rows. Existing rows were compared before or written since. Returns how many repositories were read from the store. */
-  async #addMissingOf(names: readonly StoredName[], signal: AbortSignal): Promise<number> {
+  async #addMissingOf(names: readonly RepositoryKey[], signal: AbortSignal): Promise<number> {
     const known = await this.#knownOf(
       names.flatMap(({ path }) => (path === undefined ? [] : [path])),
       signal,
@@ -188,7 +203,6 @@ class Reconciliation {
       : (
           await this.#readable(
             rows,
-            ({ path }) => path,
             async (row, limited) =>
               !mayBeGeneration(row.generation) || (await source.hasNewer(row.path, row.generation, limited)) ? row : undefined,
             signal,
@@ -198,45 +212,45 @@ class Reconciliation {
     return truths.flatMap(({ item, truth }) => (truth || thorough ? (planRepair(item as CatalogChange, truth) ?? []) : []));
   }
 
-  async #truths<T extends CatalogChange | StoredName>(
+  async #truths<T extends RepositoryKey>(
     items: readonly T[],
     signal: AbortSignal,
   ): Promise<{ readonly item: T; readonly truth: CatalogChange | undefined }[]> {
     const { source } = this.#deps;
-    const found = await this.#readable(
-      items,
-      (item) => ("encodedPath" in item ? item.encodedPath : item.path),
-      (item, limited) => source.newest("encodedPath" in item ? item : item.path, limited),
-      signal,
-    );
+    const newest = (item: RepositoryKey, limited: AbortSignal) => source.newest("encodedPath" in item ? item : item.path, limited);
+    const found = await this.#readable<T, CatalogChange | undefined>(items, newest, signal);
     return found.map(({ item, answer }) => ({ item, truth: answer }));
   }
 
-  /** Calls `ask` for every item. Counts and skips repositories whose record is damaged. */
-  async #readable<T, R>(
+  /** Calls `ask` for every item. Counts, records and skips repositories whose record is damaged. */
+  async #readable<T extends RepositoryKey, R>(
     items: readonly T[],
-    nameOf: (item: T) => string,
     ask: (item: T, signal: AbortSignal) => Promise<R>,
     signal: AbortSignal,
   ): Promise<{ readonly item: T; readonly answer: R }[]> {
+    const failed: T[] = [];
     const answers = await eachOf(items, this.#options.concurrency, signal, async (item, limited) => {
       try {
         return [{ item, answer: await ask(item, limited) }];
       } catch (error) {
         if (!CodedError.is(error) || !unreadable.has(error.code)) throw error;
-        this.#counts.damaged++;
+        failed.push(item);
+        this.#unreadable.add(nameOf(item));
+        this.#counts.damaged = this.#unreadable.size;
         this.#deps.logger.error("a repository cannot be compared: its newest record cannot be read", { repository: nameOf(item), error });
         return [];
       }
     });
+    if (!this.#options.dryRun) await noteUnreadable(this.#deps.database, failed, signal);
     return answers.flat();
   }
 
   async #repair(repairs: readonly Repair[], signal: AbortSignal): Promise<void> {
     if (repairs.length === 0) return;
-    const { dryRun } = this.#options;
+    const { dryRun, thorough } = this.#options;
+    const counted = thorough ? repairs : repairs.filter((repair) => !isRoutine(repair, this.#deps.clock.now()));
     const written = dryRun ? undefined : await writeRepairs(this.#deps.database, repairs, signal);
-    for (const { kind, row } of repairs) this.#counts[!written || written.has(row.path) ? kind : "overtaken"]++;
+    for (const { kind, row } of counted) this.#counts[!written || written.has(row.path) ? kind : "overtaken"]++;
     if (written)
       await this.#recheck(new Set(repairs.filter((one) => written.has(one.row.path) && goesBack(one)).map(({ row }) => row.path)), signal);
   }

@@ -174,7 +174,8 @@ export class Reconciler implements AsyncDisposable {
     } finally {
       const differences = results.flatMap((result) => (counts && counts[result] > 0 ? [{ result, count: counts[result] }] : []));
       for (const { result, count } of differences) this.#repairs.add(count, { result });
-      if (differences.length > 0) logger.info("the catalog differed from the object store", { ...counts, whole });
+      if (differences.some(({ result }) => result !== "overtaken"))
+        logger.info("the catalog differed from the object store", { ...counts, whole });
       using deadline = startDeadline(clock, endTimeoutMs, neverAborted);
       await releaseLease(database, by.holder, whole, deadline.signal).catch((error) =>
         logger.debug("cannot release the reconciliation lease", { error }),

@@ -108,7 +108,11 @@ export class ClusteredGenerations implements Generations {
 
   async check({ relativePath }: RepositoryName, request: CheckRequest, signal: AbortSignal): Promise<CheckResult> {
     const backup = request.backup && (await this.#openBackup(request.backup, signal));
-    return await checkRepository(relativePath, { content: request.content, repair: request.repair, backup }, this.#deps, signal);
+    const result = await checkRepository(relativePath, { content: request.content, repair: request.repair, backup }, this.#deps, signal);
+    // A record that was copied back leaves no other trace. The check has reported one that is still unreadable.
+    const newest = request.repair ? await this.#deps.storage.newest(relativePath, signal).catch(() => undefined) : undefined;
+    if (newest) this.#deps.onChanged(newest);
+    return result;
   }
 
   checkCopies({ relativePath }: RepositoryName, request: CopiesRequest, signal: AbortSignal): Promise<CopiesResult> {

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import {
+  afterPollPhase,
   type ByteString,
   type Caller,
   CodedError,
@@ -105,6 +106,8 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   readonly #options: ClusteredRepositoriesOptions;
   readonly #deps: ClusteredRepositoriesDeps;
   readonly #catalogUpdates: PendingCatalogUpdates;
+  /** The generations whose writer has started their catalog update. */
+  readonly #recorded = new WeakSet<Generation>();
   readonly #staleReads: StaleReads | undefined;
   readonly #quarantines = new QuarantineRegistry();
   readonly #batcher: PushBatcher;
@@ -312,9 +315,19 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     await this.#deps.catalog.awaitCatalogWrite(relativePath, token, signal);
   }
 
-  /** Call this with each lease record that this node writes, so that the catalog has the number of the newest generation. */
-  noteLeaseRecord(generation: Generation): void {
-    this.#updateCatalog(generation);
+  /** Call this with each generation that this node writes, so that the catalog also follows maintenance, repairs and leases. */
+  noteWritten(generation: Generation): void {
+    const { clock, storage, catalog } = this.#deps;
+    const record = async () => {
+      // A request records its own generation, at less cost.
+      await afterPollPhase();
+      if (this.#recorded.has(generation)) return;
+      if (generation.state === "deleted") return catalog.recordRemoved(generation.path, generation.repoId, generation.n);
+      using deadline = startDeadline(clock, recordTimeoutMs, this.#stop.signal);
+      using table = await storage.refTable(generation, deadline.signal);
+      catalog.record(catalogEntry(generation, await table.refs.count()));
+    };
+    this.#catalogUpdates.add(generation.path, record());
   }
 
   /** Delivers pending outbox entries to the hooks. Undefined if this node runs none. */
@@ -348,6 +361,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
 
   /** Records a committed generation in the catalog once the cache has its pack. Reading the refs then downloads nothing. */
   #updateCatalog(generation: Generation, cached?: Promise<unknown>): void {
+    this.#recorded.add(generation);
     const record = async () => {
       await cached;
       using deadline = startDeadline(this.#deps.clock, recordTimeoutMs, this.#stop.signal);

@@ -2,7 +2,7 @@ import { abortable } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 
-/** Tracks catalog updates that still run after the response to their push, by repository path. */
+/** Tracks catalog updates that still run after the response to their write, by repository path. */
 export class PendingCatalogUpdates implements AsyncDisposable {
   readonly #logger: Logger;
   readonly #paths = new Map<Promise<void>, string>();
@@ -16,7 +16,7 @@ export class PendingCatalogUpdates implements AsyncDisposable {
   /** Adds an update. If `work` fails, logs the error. */
   add(path: string, work: Promise<void>): void {
     const update = work
-      .catch((error: unknown) => this.#logger.warn("the catalog has no note of a pushed generation", { error }))
+      .catch((error: unknown) => this.#logger.warn("the catalog has no note of a generation", { error }))
       .finally(() => this.#paths.delete(update));
     this.#paths.set(this.#updates.track(update), path);
   }

@@ -125,7 +125,7 @@ export async function openRepositories(
   closing.use("repositories", repositories, disposeAsync);
   events.on("written", (generation, previous) => {
     if (generation.sameAs === undefined) reportWrite(standbys, generation, previous);
-    else repositories.noteLeaseRecord(generation);
+    repositories.noteWritten(generation);
   });
 
   const maxRunning = config.storage.compactions ?? Math.max(1, Math.floor(availableParallelism() / 4));

@@ -62,6 +62,7 @@ export class NodeDatabase implements CatalogDatabase, AsyncDisposable {
   readonly #deps: OpenDatabaseDeps;
   readonly #closing: CloseStack;
   readonly #opened = deferred<LoadBalancer>();
+  readonly #tried = deferred();
   #balancer: LoadBalancer | undefined;
   #problem = "the database is starting";
   /** An error that no retry can cure. */
@@ -80,6 +81,10 @@ export class NodeDatabase implements CatalogDatabase, AsyncDisposable {
     return this.#problem;
   }
 
+  get tried(): Promise<void> {
+    return this.#tried.promise;
+  }
+
   whenOpen(signal: AbortSignal): Promise<LoadBalancer> {
     return abortable(this.#opened.promise, signal);
   }
@@ -88,6 +93,7 @@ export class NodeDatabase implements CatalogDatabase, AsyncDisposable {
   openTask(location: DatabaseLocation, settings: DatabaseSettings): PeriodicTask | undefined {
     if (location.kind === "none") {
       this.#problem = "no database is known to this node; set database.url";
+      this.#tried.resolve();
       return undefined;
     }
     const { clock, random, logger, tasks } = this.#deps;
@@ -118,6 +124,8 @@ export class NodeDatabase implements CatalogDatabase, AsyncDisposable {
       this.#problem = `${error instanceof Error ? error.message : "the database cannot be opened"}; database.url names another`;
       if (CodedError.is(error, "bad_config")) this.#badConfig = error;
       throw error;
+    } finally {
+      this.#tried.resolve();
     }
   }
 }

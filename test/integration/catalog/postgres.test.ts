@@ -207,6 +207,7 @@ test("nodes that start at once on an empty database create one schema", async ()
       { version: 5 },
       { version: 6 },
       { version: 7 },
+      { version: 8 },
     ]);
   } finally {
     for (const one of opened) await one[Symbol.asyncDispose]();

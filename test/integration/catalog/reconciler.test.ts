@@ -2,6 +2,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
 import { Reconciler, type ReconcilerDeps, type ReconcilerOptions, type RepositorySource } from "../../../src/catalog/index.ts";
 import { tryAcquireLease } from "../../../src/catalog/reconcile/lease.ts";
+import { rebuild } from "../../../src/catalog/reconcile/rebuild.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { HeldClock } from "../../support/base/held-clock.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
@@ -234,3 +235,39 @@ test("an interrupted full pass resumes after its last page", async () => {
   await node.compareIfDue(neverAborted);
   expect(probed.filter((path) => path !== "a.git").sort()).toEqual(Array.from({ length: 50 }, (_, at) => `r${200 + at}.git`));
 });
+
+test.each(["comparison", "rebuild"])(
+  "repositories that a %s could not read are retried until they are repaired, without a mark",
+  async (first) => {
+    const catalog = await scene.openCatalog();
+    const paths = ["missing.git", `${"x".repeat(200)}.git`, "outdated.git"];
+    for (const path of ["intact.git", ...paths]) await scene.create(path);
+    catalog.record(await scene.push("outdated.git"));
+    await catalog.flush(neverAborted);
+    await scene.push("outdated.git");
+    let isDamaged = true;
+    const read = (path: string | undefined) => {
+      if (isDamaged && path !== "intact.git") throw new CodedError("corrupt", "damaged");
+    };
+    const source: RepositorySource = {
+      pages: (signal) => scene.source.pages(signal),
+      hasNewer: async (path, n, signal) => read(path) ?? (await scene.source.hasNewer(path, n, signal)),
+      newest: async (name, signal) => read(typeof name === "string" ? name : name.path) ?? (await scene.source.newest(name, signal)),
+    };
+    let runsByMarks = 0;
+    const since = async () => {
+      runsByMarks++;
+      return [];
+    };
+    await using node = stepped({ source, changes: { areComplete: () => true, since } });
+    const options = { clusterId, dryRun: false, takeOver: false };
+    if (first === "rebuild") await rebuild(options, { ...scene.parts, database: scene.database, source }, neverAborted);
+    else await node.compareIfDue(neverAborted);
+    await node.compareIfDue(neverAborted);
+    expect(await scene.listed()).toEqual(["intact.git@1", "outdated.git@2"]);
+    isDamaged = false;
+    await node.compareIfDue(neverAborted);
+    expect(await scene.listed()).toEqual(await scene.stored());
+    expect([runsByMarks, await sql("SELECT * FROM gitaly.unreadable")]).toEqual([2, []]);
+  },
+);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { goesBack, planRepair } from "../../../src/catalog/reconcile/plan.ts";
+import { goesBack, isRoutine, planRepair, type Repair } from "../../../src/catalog/reconcile/plan.ts";
 import { type CatalogChange, removal } from "../../../src/catalog/statements.ts";
 
 const live = (fields: Partial<CatalogChange> = {}): CatalogChange => ({
@@ -57,4 +57,13 @@ test("only a row whose repair lowers its generation may have refused valid write
   expect(back(live({ generation: 2 }), live())).toBe(false);
   expect(back(live(), gone({ generation: 4 }))).toBe(false);
   expect(back(undefined, live())).toBe(false);
+});
+
+test("a record that its writer is about to report, or that changes nothing listed, is no sign of a lost change", () => {
+  const isRoutineAt = (nowMs: number, seen: CatalogChange | undefined, truth: CatalogChange) =>
+    isRoutine(planRepair(seen, truth) as Repair, nowMs);
+  const pushed = live({ generation: 4, sizeBytes: 10 });
+  for (const seen of [undefined, live()]) expect([isRoutineAt(300, seen, pushed), isRoutineAt(5000, seen, pushed)]).toEqual([true, false]);
+  expect(isRoutineAt(5000, live(), live({ generation: 4 }))).toBe(true);
+  expect(isRoutineAt(300, live(), live({ generation: 2 }))).toBe(false);
 });
