@@ -92,9 +92,10 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     this.backlog = new OutboxBacklog(deps.clock, deps.metrics);
     const work = (signal: AbortSignal) => this.#deliverPending(signal);
     const onWake = () => this.#superseded.abort();
+    const hasRecovered = () => ![...this.#attempted].some((id) => this.backlog.entries.has(id));
     const failureLog = { message: "cannot notify hooks of earlier pushes now" };
     this.task = new PeriodicTask(
-      { name: "hook_outbox", intervalMs: roundIntervalMs, firstDelayMs: 0, jitter: 0.5, work, failureLog, onWake },
+      { name: "hook_outbox", intervalMs: roundIntervalMs, firstDelayMs: 0, jitter: 0.5, work, failureLog, hasRecovered, onWake },
       this.#deps,
     );
   }

@@ -18,6 +18,8 @@ export interface PeriodicTaskOptions {
   readonly retry?: { readonly firstMs: number; readonly maxMs: number };
   /** What a failure means to an operator. It is logged for the first failure, and again if the error changes. */
   readonly failureLog?: { readonly level?: "warn" | "error"; readonly message: string };
+  /** Whether a run that succeeds ends a failure. One that has put off the failed work does not. Default: it does. */
+  readonly hasRecovered?: () => boolean;
   /** Called if the next run is wanted at once while one is in progress, which may then end early. */
   readonly onWake?: () => void;
   /** Called after the last run, to await what the runs have started. */
@@ -128,6 +130,7 @@ export class PeriodicTask implements MonitoredTask {
   /** Returns the pause until the next run. */
   #succeed(): number {
     const { clock, logger } = this.#deps;
+    if (this.#failure && this.#options.hasRecovered?.() === false) return this.#pauseMs();
     if (this.#failure) logger.info("a background task works again", { task: this.name, failures: this.#failure.count });
     this.#failure = undefined;
     this.#lastSuccessMs = clock.now();

@@ -192,3 +192,18 @@ test("a listener that hangs does not delay a takeover", async () => {
   await pushHooks[Symbol.asyncDispose]();
   expect(pushHooks.backlog.entries.size).toBe(0);
 });
+
+test("the task does not count as working again while an entry waits for its retry", async () => {
+  let status = 500;
+  const { outbox } = memoryOutbox(() => ({ commands: [a] }));
+  const { clock, pushHooks, enqueue, notified } = nodeOn(outbox, async () => status);
+  await (await enqueue())?.postReceive(undefined);
+  await clock.advance(60_000);
+  await expect(pushHooks.task.runOnce()).rejects.toThrow("have not accepted");
+  status = 200;
+  await pushHooks.task.runOnce();
+  expect([notified.length, pushHooks.task.failure?.count]).toEqual([1, 1]);
+  await clock.advance(60_000);
+  await pushHooks.task.runOnce();
+  expect([notified.length, pushHooks.task.failure]).toEqual([2, undefined]);
+});
