@@ -1,6 +1,6 @@
 import { type ByteString, type Clock, CodedError, displayText, type RepositoryName } from "../base/index.ts";
 import { hookArchive, objectTypes } from "../operations/read/index.ts";
-import { hasRefs, type RefView } from "../refs/index.ts";
+import { checkTableSize, hasRefs, type RefView } from "../refs/index.ts";
 import type { Repositories, RepositoryVersion } from "../repository/index.ts";
 import { type BackupLocation, nextStep, readLatestManifest, readManifest, type Step, writeManifest } from "./manifest.ts";
 import { type RefList, readRefList, refLines, refListOf } from "./ref-list.ts";
@@ -29,8 +29,8 @@ interface BackupBase {
 const emptyBase: BackupBase = { steps: [], refs: new Map() };
 
 /**
- * Stores the refs, objects and custom hooks of one version of a repository, or records that it does not exist. Errors: `git_failed`, those of the
- * sink and of `Repositories.open`.
+ * Stores the refs, objects and custom hooks of one version of a repository, or records that it does not exist. Errors: `git_failed`,
+ * `limit_exceeded`, those of the sink and of `Repositories.open`.
  */
 export async function createBackup({ repositories, clock }: BackupDeps, request: BackupRequest, signal: AbortSignal): Promise<void> {
   const { name, location, id } = request;
@@ -91,7 +91,10 @@ async function* bundleOf(version: RepositoryVersion, refs: RefList, known: RefLi
   const stored = await objectTypes(version, known.values(), signal);
   const prerequisites = [...stored].filter(([, type]) => type === "commit").map(([oid]) => `-${oid} \n`);
   const signature = version.objectFormat === "sha1" ? "# v2 git bundle\n" : "# v3 git bundle\n@object-format=sha256\n";
-  yield Buffer.concat([Buffer.from(signature + prerequisites.join("")), await refLines(refs), Buffer.from("\n")]);
+  const header = Buffer.concat([Buffer.from(signature + prerequisites.join("")), await refLines(refs), Buffer.from("\n")]);
+  // A restore reads no longer header or ref file.
+  checkTableSize(header.length);
+  yield header;
   const input = [...new Set(refs.values()), ...Array.from(stored.keys(), (oid) => `^${oid}`), ""].join("\n");
   const flags = ["--revs", "--stdout", "--thin", "--delta-base-offset", "--quiet"];
   yield* version.output({ command: "pack-objects", flags, input }, signal);

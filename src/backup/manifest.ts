@@ -37,7 +37,10 @@ export interface BackupLocation {
 /** Gitaly 18.9 keeps a copy of the latest manifest under this id. Later versions take the one that was written last. */
 const latestId = "+latest";
 const suffix = ".toml";
-const maxManifestBytes = 16 * 1024 ** 2;
+/** Every release reads a manifest of this size. */
+const maxNewManifestBytes = 16 * 1024 ** 2;
+/** The bound of reads. Releases up to 0.2.0 did not check what they wrote. */
+const maxManifestBytes = 2 * maxNewManifestBytes;
 
 /** Checks that an id is one segment of a path. Errors: `invalid_argument`. */
 export function checkBackupId(id: string): string {
@@ -79,9 +82,12 @@ export async function readLatestManifest(location: BackupLocation, signal: Abort
   return name === undefined ? undefined : await readManifest(location, name.slice(0, -suffix.length), signal);
 }
 
-/** Completes a backup: restores find it from now on. */
+/** Completes a backup: restores find it from now on. Errors: `limit_exceeded`, those of the sink. */
 export async function writeManifest(location: BackupLocation, id: string, content: Manifest, signal: AbortSignal): Promise<void> {
   const bytes = Buffer.from(`${stringify(content)}\n`);
+  if (bytes.length > maxNewManifestBytes) {
+    throw new CodedError("limit_exceeded", "the backup has too many increments; make a full backup", { steps: content.steps.length });
+  }
   for (const one of [id, latestId]) await location.sink.write(manifestKey(location, one), bytes, signal);
 }
 

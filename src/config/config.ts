@@ -145,7 +145,7 @@ export interface Config {
     readonly compactions: number | undefined;
     /** Whether the node takes a read lease if the store is a bucket. Default true. */
     readonly readLeases?: boolean | undefined;
-    /** The newest record format that the node writes. Undefined means the newest that every member reads. */
+    /** The newest record format that any member writes while this node is live. Undefined means the newest that every member reads. */
     readonly maxRecordFormat?: number | undefined;
   };
   readonly database: {

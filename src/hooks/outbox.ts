@@ -73,7 +73,7 @@ export function parseOutboxEntry(text: string): OutboxEntry | undefined {
   return isValid ? (entry as OutboxEntry) : undefined;
 }
 
-/** Nodes read no larger entry from the store. */
+/** Every release reads an entry of this size from the store. */
 export const maxNoticeBytes = 64 * 1024 ** 2;
 /** Leaves room for the other fields. */
 const maxCommandBytes = maxNoticeBytes - 4 * 1024 ** 2;

@@ -1,5 +1,6 @@
 import { type Clock, CodedError, type Random, randomHex } from "../base/index.ts";
-import type { ChainRecord } from "../storage/index.ts";
+import { isObjectTooLarge } from "../objectstore/index.ts";
+import { type ChainRecord, maxNewChainRecordBytes } from "../storage/index.ts";
 import type { LfsStore } from "./lfs-store.ts";
 import type { LockMessage } from "./messages.ts";
 
@@ -44,7 +45,8 @@ export async function createLock(
   return await change<LockResult>(lfsStore, signal, (locks) => {
     const other = locks.find((held) => held.path === path);
     if (other) return { result: { created: false, lock: other } };
-    if (locks.length >= maxLocks) throw new CodedError("limit_exceeded", "the repository has too many locks", { maxLocks });
+    if (locks.length >= maxLocks)
+      throw new CodedError("limit_exceeded", `the repository has too many locks: it may have ${maxLocks}`, { maxLocks });
     return { locks: [...locks, lock], result: { created: true, lock } };
   });
 }
@@ -85,8 +87,14 @@ async function change<T>(
   for (;;) {
     const newest = await chain.newest(signal);
     const { locks, result } = decide(decode(newest));
-    if (!locks || (await chain.append(newest, JSON.stringify(locks), signal))) return result;
+    if (!locks || (await chain.append(newest, JSON.stringify(locks), signal).catch(explainTooLarge))) return result;
   }
+}
+
+function explainTooLarge(error: unknown): never {
+  if (!isObjectTooLarge(error)) throw error;
+  const message = `the locks of a repository may take at most ${maxNewChainRecordBytes} bytes; unlock some files first`;
+  throw new CodedError("limit_exceeded", message, error.fields);
 }
 
 function decode(record: ChainRecord | undefined): readonly LockMessage[] {

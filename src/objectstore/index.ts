@@ -1,3 +1,4 @@
+export { isObjectTooLarge } from "./common/bucket-reads.ts";
 export { describeClockSkew } from "./common/clock-skew.ts";
 export { findObject, inBatches, listAll, listPages } from "./common/listing.ts";
 export {

@@ -10,6 +10,7 @@ export { isZeroOid, type ObjectFormat, oidLength, zeroOid } from "./object-forma
 export {
   checkTableSize,
   emptyRefTable,
+  formatRef,
   maxRefTableBytes,
   type PackedRefTable,
   packedRefsHeader,

@@ -139,10 +139,10 @@ export function emptyRefTable(format: ObjectFormat): PackedRefTable {
  * `refs/` in strictly ascending order, and peeled lines only after a ref. Empty input is the empty table. Errors:
  * `corrupt`.
  */
-export function parseRefTable(bytes: Uint8Array, format: ObjectFormat): PackedRefTable {
+export function parseRefTable(bytes: Uint8Array, format: ObjectFormat, maxBytes: number = maxRefTableBytes): PackedRefTable {
   if (bytes.length === 0) return emptyRefTable(format);
   const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  ensure(text.length <= maxRefTableBytes, "table is too large", 0);
+  ensure(text.length <= maxBytes, "table is too large", 0);
   checkHeader(text);
   return parseRefLines(text, header.length, format);
 }

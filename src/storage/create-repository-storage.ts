@@ -61,6 +61,7 @@ import { encodeGeneration } from "./records/generation-codec.ts";
 import { GenerationReader, type GenerationReaderDeps, type GenerationReaderOptions } from "./records/generation-reader.ts";
 import { poolsPrefix } from "./records/keys.ts";
 import type { RecordEncoder, SlotDeps } from "./records/slot.ts";
+import { generationAt } from "./records/stored-slot.ts";
 import { createStoreRepair, type StoreRepair } from "./repair/store-repair.ts";
 import { listPaths } from "./scan/repository-scan.ts";
 
@@ -356,6 +357,11 @@ class StoreRepositoryStorage implements AsyncDisposable {
   async history(path: string, request: HistoryRequest, signal: AbortSignal): Promise<readonly HistoryEntry[]> {
     checkRelativePath(path);
     return await readHistory(path, request, this.#deps, signal);
+  }
+
+  /** Generation `n` of a path, without reading its refs; undefined if it is not written yet. */
+  generationAt(path: string, n: number, signal: AbortSignal): Promise<Generation | "unreadable" | undefined> {
+    return generationAt(path, n, this.#deps, signal);
   }
 
   /** Like `history`, but lists damaged and lost generations instead of failing. */

@@ -55,11 +55,12 @@ export class SnapshotFile implements SnapshotStore {
 
   async save(servers: readonly DiscoveredServer[]): Promise<void> {
     const { file, identity } = this.#options;
-    const content = { version, identity, savedAtMs: this.#deps.clock.now(), servers };
+    const text = `${JSON.stringify({ version, identity, savedAtMs: this.#deps.clock.now(), servers })}\n`;
+    if (text.length > maxFileBytes) throw new CodedError("limit_exceeded", "the list of database servers is too large to save", { file });
     const temporary = `${file}.${randomHex(this.#deps.random, 6)}.tmp`;
     await mkdir(dirname(file), { recursive: true });
     try {
-      await writeFile(temporary, `${JSON.stringify(content)}\n`, { mode: 0o600, flush: true });
+      await writeFile(temporary, text, { mode: 0o600, flush: true });
       await rename(temporary, file);
     } catch (error) {
       await rm(temporary, { force: true }).catch(() => {});

@@ -91,3 +91,8 @@ async function* sliceRange(
     if (at >= to) return;
   }
 }
+
+/** Whether `get` has failed because the object exceeds `maxBytes`, and not because of another limit, such as a full queue. */
+export function isObjectTooLarge(error: unknown): error is CodedError {
+  return CodedError.is(error, "limit_exceeded") && "maxBytes" in error.fields;
+}

@@ -4,9 +4,13 @@ import { CodedError, compareUtf8, makeDir, undefinedIfNotFound } from "../../bas
 import { fsyncPath } from "../standalone/migrate-pack.ts";
 import { type HookFile, maxHookBytes, maxHookFiles } from "./custom-hooks.ts";
 
-/** Reads a directory of hooks, which may be missing. Symbolic links in it are not followed. Errors: `limit_exceeded`. */
+/**
+ * Reads a directory of hooks, which may be missing. Symbolic links in it are not followed. An archive need not list the directories that
+ * its paths imply, so those are left out if they exceed the limit. Errors: `limit_exceeded`.
+ */
 export async function readHookDirectory(dir: string, signal: AbortSignal): Promise<readonly HookFile[]> {
   const files: HookFile[] = [];
+  const implied = new Set<string>();
   let totalBytes = 0;
   const visit = async (prefix: string): Promise<void> => {
     for (const name of ((await readdir(join(dir, prefix)).catch(undefinedIfNotFound)) ?? []).sort(compareUtf8)) {
@@ -16,7 +20,8 @@ export async function readHookDirectory(dir: string, signal: AbortSignal): Promi
       const stats = await lstat(file);
       const mode = stats.mode & 0o777;
       totalBytes += stats.isFile() ? stats.size : 0;
-      if (totalBytes > maxHookBytes || files.length === maxHookFiles) {
+      if (prefix !== "") implied.add(prefix.slice(0, -1));
+      if (totalBytes > maxHookBytes || files.length - implied.size === maxHookFiles) {
         throw new CodedError("limit_exceeded", "the custom hooks are too large", { maxHookBytes, maxHookFiles });
       }
       if (stats.isFile()) files.push({ path, type: "file", mode, content: await readFile(file) });
@@ -28,7 +33,7 @@ export async function readHookDirectory(dir: string, signal: AbortSignal): Promi
     }
   };
   await visit("");
-  return files;
+  return files.length > maxHookFiles ? files.filter(({ path }) => !implied.has(path)) : files;
 }
 
 /** Writes checked hook files durably into a new directory. */

@@ -4,6 +4,7 @@ import { type Clock, errnoOf, Semaphore } from "../../base/index.ts";
 import type { GcOptions, Git } from "../../git/index.ts";
 import type { DiskRepository } from "./disk-repository.ts";
 import { KeyedMutex } from "./keyed-mutex.ts";
+import { checkPackable } from "./refs/packed-refs-file.ts";
 
 /** Repositories that are packed at once. */
 const maxRunning = 2;
@@ -37,6 +38,7 @@ export class DiskHousekeeping {
     const snapshot = await view.snapshot(signal);
     const names = new Set(view.config.entries.map(({ name }) => name).filter((name) => credentials.test(name)));
     for (const name of names) await git.setConfig(snapshot, { name, value: undefined }, signal);
+    await checkPackable(view.refs);
     await git.gc(snapshot, options, signal);
     for (const name of await readdir(join(snapshot.gitDir, "refs"))) await this.#removeEmpty(snapshot.gitDir, `refs/${name}`);
   }

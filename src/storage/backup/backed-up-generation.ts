@@ -9,7 +9,7 @@ import { LfsObjects } from "../lfs/lfs-objects.ts";
 import { type LfsListing, listLfsObjects, listReadableLfsObjects } from "../lfs/list-lfs-objects.ts";
 import { ifDamaged } from "../records/damage-error.ts";
 import { type Artifact, digestOfBytes, type Generation } from "../records/generation.ts";
-import { generationLimits } from "../records/generation-codec.ts";
+import { maxSlotBytes } from "../records/generation-codec.ts";
 import { artifactKey, encodeRepositoryPath, slotKey } from "../records/keys.ts";
 import { type Backup, maxBufferedBytes } from "./backup.ts";
 
@@ -59,7 +59,7 @@ export class BackedUpGeneration implements Disposable {
   /** Whether the cluster's store has the same record. */
   async isInStore(signal: AbortSignal): Promise<boolean> {
     const { path, n, digest } = this.generation;
-    const bytes = await this.#backup.cluster.store.get(slotKey(encodeRepositoryPath(path), n), generationLimits.recordBytes, signal);
+    const bytes = await this.#backup.cluster.store.get(slotKey(encodeRepositoryPath(path), n), maxSlotBytes, signal);
     return bytes !== undefined && digestOfBytes(bytes) === digest;
   }
 

@@ -5,7 +5,7 @@ import { type BackupReader, CodedError } from "../../base/index.ts";
 import { listAll, type ObjectStore, type StoreDeps } from "../../objectstore/index.ts";
 import { ifDamaged } from "../records/damage-error.ts";
 import { type Artifact, digestOfBytes, type Generation } from "../records/generation.ts";
-import { generationLimits } from "../records/generation-codec.ts";
+import { maxSlotBytes } from "../records/generation-codec.ts";
 import { GenerationReader } from "../records/generation-reader.ts";
 import { artifactKey, encodeRepositoryPath, parseArtifactName, purgeTimesPrefix, slotKey } from "../records/keys.ts";
 
@@ -66,7 +66,7 @@ export class Backup {
   /** Undefined if the record is absent or damaged. */
   async record(path: string, n: number, signal: AbortSignal): Promise<BackupRecord | undefined> {
     const key = slotKey(encodeRepositoryPath(path), n);
-    const bytes = await this.store.get(key, generationLimits.recordBytes, signal);
+    const bytes = await this.store.get(key, maxSlotBytes, signal);
     try {
       return bytes && { key, bytes, generation: this.#reader.decode(key, bytes, { n, path }) };
     } catch (error) {

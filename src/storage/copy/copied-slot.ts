@@ -1,7 +1,7 @@
 import { CodedError } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import { digestOfBytes, type Generation } from "../records/generation.ts";
-import { decodeGeneration, generationLimits } from "../records/generation-codec.ts";
+import { decodeGeneration, maxSlotBytes } from "../records/generation-codec.ts";
 import { encodeRepositoryPath, generationsPrefix, slotKey, slotOfKey } from "../records/keys.ts";
 
 /** The content of a slot. */
@@ -13,9 +13,6 @@ export interface SlotContent {
   /** Undefined for a damaged record or a placeholder. */
   readonly generation: Generation | undefined;
 }
-
-/** A placeholder is a little longer than the record that it replaces. */
-const maxSlotBytes = generationLimits.recordBytes + 1024;
 
 /** Reads a slot without knowing the repository's path. Errors: `store_unavailable`; `failed_precondition` for a newer version's record. */
 export async function readSlot(store: ObjectStore, encodedPath: string, n: number, signal: AbortSignal): Promise<SlotContent | undefined> {

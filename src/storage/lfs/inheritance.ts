@@ -1,3 +1,4 @@
+import { CodedError } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import { damageError } from "../records/damage-error.ts";
 import { digestOfBytes } from "../records/generation.ts";
@@ -10,9 +11,12 @@ export interface Ancestor {
   readonly fork: number;
 }
 
-const maxInheritanceBytes = 1024 * 1024;
+/** Every release reads a list of this size. */
+const maxNewInheritanceBytes = 1024 ** 2;
+/** The bound of reads. Releases up to 0.2.0 did not check what they wrote. */
+const maxInheritanceBytes = 2 * maxNewInheritanceBytes;
 
-/** Writes one line for each ancestor, then their SHA-256. Commit bdc00960 ignores what follows the last line. */
+/** Writes one line for each ancestor, then their SHA-256. Commit bdc00960 ignores what follows the last line. Errors: `limit_exceeded`. */
 export async function writeInheritance(
   store: ObjectStore,
   incarnation: PoolIncarnation,
@@ -20,7 +24,12 @@ export async function writeInheritance(
   signal: AbortSignal,
 ): Promise<void> {
   const lines = ancestors.map(({ repoId, fork }) => `${repoId} ${fork}\n`).join("");
-  await store.put(inheritanceKey(incarnation), Buffer.from(lines + digestOfBytes(Buffer.from(lines))), signal);
+  const bytes = Buffer.from(lines + digestOfBytes(Buffer.from(lines)));
+  if (bytes.length > maxNewInheritanceBytes) {
+    const message = "the repository would inherit LFS objects from too many others; import it into a new repository";
+    throw new CodedError("limit_exceeded", message, { ancestors: ancestors.length });
+  }
+  await store.put(inheritanceKey(incarnation), bytes, signal);
 }
 
 /** The incarnations whose LFS objects a repository reads, nearest first. Errors: `corrupt`, `store_unavailable`. */

@@ -41,6 +41,9 @@ export const generationLimits = {
   textLength: 256,
 } as const;
 
+/** The bound for reading a slot. Release 0.2.0 made the placeholder of a lost record a little longer than the record. */
+export const maxSlotBytes = generationLimits.recordBytes + 1024;
+
 /** The decoder keeps numbers that the .proto file does not define, so a key may be missing. */
 const states: Readonly<Partial<Record<string, Generation["state"]>>> = { STATE_LIVE: "live", STATE_DELETED: "deleted" };
 const objectFormats: Readonly<Partial<Record<string, Generation["objectFormat"]>>> = {
@@ -82,9 +85,9 @@ export function encodeGeneration(
     sameAs,
     ...known
   } = draft;
-  if (symbolicRefs.size > maxSymbolicRefs) {
-    throw new CodedError("limit_exceeded", "the repository has too many symbolic refs", { limit: maxSymbolicRefs });
-  }
+  checkCount("symbolic refs", symbolicRefs.size, maxSymbolicRefs);
+  checkCount("protected patterns", protectedBranches.length, maxProtectedBranches);
+  checkCount("ancestors", ancestors.length, limits.ancestors);
   const extension: Message = {
     // Encoded only if it differs from what a reader would infer.
     ...(headChosen === impliesChosen(draft.head) ? {} : { headChosen }),
@@ -134,9 +137,14 @@ export function encodeGeneration(
   }
 }
 
+function checkCount(what: string, count: number, limit: number): void {
+  if (count > limit) throw new CodedError("limit_exceeded", `the repository has too many ${what}: it may have ${limit}`, { limit });
+}
+
 function changeMessage({ txid, change, lastDrop }: GenerationDraft, writableFormat: number): NonNullable<Message["change"]> {
-  const { outbox, ...described } = change ?? {};
-  const entries = writableFormat >= formatOf.outbox && outbox?.map(({ id, moved }) => ({ id: Buffer.from(id, "hex"), moved }));
+  // A long user name is no reason to refuse a write.
+  const described = change && { kind: change.kind, actor: change.actor.slice(0, generationLimits.textLength - change.kind.length) };
+  const entries = writableFormat >= formatOf.outbox && change?.outbox?.map(({ id, moved }) => ({ id: Buffer.from(id, "hex"), moved }));
   return { txid, ...described, ...(lastDrop === undefined ? {} : { lastDrop }), ...(entries && { outbox: { entries } }) };
 }
 

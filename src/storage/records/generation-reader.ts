@@ -4,7 +4,7 @@ import type { ObjectStore } from "../../objectstore/index.ts";
 import { damageError, ifDamaged } from "./damage-error.ts";
 import { newestRecordFormat } from "./formats.ts";
 import type { Generation } from "./generation.ts";
-import { decodeGeneration, generationLimits } from "./generation-codec.ts";
+import { decodeGeneration, maxSlotBytes } from "./generation-codec.ts";
 import { decodeRepositoryPath, encodeRepositoryPath, generationsPrefix, slotKey, slotOfKey } from "./keys.ts";
 
 /**
@@ -105,7 +105,7 @@ export class GenerationReader {
   /** The record in a slot; undefined if the slot is empty. Errors: `store_unavailable`, `corrupt`, `failed_precondition`. */
   async slot(path: string, n: number, signal: AbortSignal): Promise<Generation | undefined> {
     const key = slotKey(encodeRepositoryPath(path), n);
-    const bytes = await this.#store.get(key, generationLimits.recordBytes, signal);
+    const bytes = await this.#store.get(key, maxSlotBytes, signal);
     return bytes === undefined ? undefined : this.decode(key, bytes, { n, path });
   }
 
@@ -138,7 +138,7 @@ export class GenerationReader {
     const n = await this.newestNumber(encodedPath, signal);
     if (n === undefined) return undefined;
     const key = slotKey(encodedPath, n);
-    const bytes = await this.#store.get(key, generationLimits.recordBytes, signal);
+    const bytes = await this.#store.get(key, maxSlotBytes, signal);
     if (bytes === undefined) {
       throw new CodedError("store_unavailable", "the store lists a generation that it does not have", { key });
     }

@@ -1,5 +1,5 @@
 import { Backoff, CodedError, randomHex, startDeadline } from "../../base/index.ts";
-import { type ListedObject, listAll, type StoreDeps } from "../../objectstore/index.ts";
+import { isObjectTooLarge, type ListedObject, listAll, type StoreDeps } from "../../objectstore/index.ts";
 import { damageError } from "./damage-error.ts";
 import { digestOfBytes } from "./generation.ts";
 
@@ -11,7 +11,12 @@ export interface ChainRecord {
   readonly body: string;
 }
 
-export const maxChainRecordBytes = 16 * 1024 * 1024;
+/** Every release reads a record of this size. */
+export const maxNewChainRecordBytes = 16 * 1024 ** 2;
+/** The bound of reads. Releases up to 0.2.0 did not check what they wrote. */
+export const maxChainRecordBytes = 64 * 1024 ** 2;
+/** The write id and a newline. */
+const headerBytes = 33;
 const appendTimeoutMs = 30_000;
 const initialBackoffMs = 50;
 const maxBackoffMs = 1000;
@@ -58,10 +63,10 @@ export class RecordChain {
 
   /**
    * Writes the record after `before`. Returns undefined if another writer won the race. Errors: `store_unavailable`; `outcome_unknown` if
-   * the store does not confirm in time whether the record was written.
+   * the store does not confirm in time whether the record was written; `limit_exceeded` if it is too large, unless `before` was larger.
    */
   async append(before: ChainRecord | undefined, body: string, signal: AbortSignal): Promise<ChainRecord | undefined> {
-    const record = await this.appendAfter(before?.n ?? 0, body, signal);
+    const record = await this.#append(before?.n ?? 0, body, before?.body ?? "", signal);
     if (record && before && before.body.length > maxOutdatedLength) {
       // Only saves space. The write id stays, because the record's writer may still want to know whether it won.
       await this.#deps.store.put(this.#key(before.n), encode({ ...before, body: "" }), signal).catch(() => {});
@@ -70,7 +75,18 @@ export class RecordChain {
   }
 
   /** Like `append`, for a body that does not depend on record `n`. */
-  async appendAfter(n: number, body: string, signal: AbortSignal): Promise<ChainRecord | undefined> {
+  appendAfter(n: number, body: string, signal: AbortSignal): Promise<ChainRecord | undefined> {
+    return this.#append(n, body, "", signal);
+  }
+
+  async #append(n: number, body: string, replaced: string, signal: AbortSignal): Promise<ChainRecord | undefined> {
+    const sizeBytes = headerBytes + Buffer.byteLength(body);
+    if (sizeBytes > maxNewChainRecordBytes && sizeBytes >= headerBytes + Buffer.byteLength(replaced)) {
+      throw new CodedError("limit_exceeded", `the record would take more than ${maxNewChainRecordBytes} bytes`, {
+        sizeBytes,
+        maxBytes: maxNewChainRecordBytes,
+      });
+    }
     const record = { n: n + 1, writeId: checksummedId(randomHex(this.#deps.random, 16), body), body };
     using deadline = startDeadline(this.#deps.clock, appendTimeoutMs, signal);
     return (await this.#write(record, deadline.signal)) ? record : undefined;
@@ -105,7 +121,9 @@ export class RecordChain {
 
   /** Record `n`; undefined if there is none. Errors: `store_unavailable`, `corrupt`. */
   async read(n: number, signal: AbortSignal): Promise<ChainRecord | undefined> {
-    const bytes = await this.#deps.store.get(this.#key(n), maxChainRecordBytes, signal);
+    const bytes = await this.#deps.store.get(this.#key(n), maxChainRecordBytes, signal).catch((error: unknown) => {
+      throw isObjectTooLarge(error) ? this.#damaged(n) : error;
+    });
     if (!bytes) return undefined;
     const text = Buffer.from(bytes).toString("utf8");
     if (text.indexOf("\n") !== 32) throw this.#damaged(n);

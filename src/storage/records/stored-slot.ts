@@ -1,7 +1,7 @@
 import { CodedError } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import { digestOfBytes, type Generation } from "./generation.ts";
-import { generationLimits } from "./generation-codec.ts";
+import { maxSlotBytes } from "./generation-codec.ts";
 import type { GenerationReader } from "./generation-reader.ts";
 import { encodeRepositoryPath, slotKey } from "./keys.ts";
 
@@ -20,7 +20,7 @@ export type StoredSlot = { readonly key: string } & (
 /** Reads a slot that may be damaged. Errors: `store_unavailable`, `failed_precondition`. */
 export async function readStoredSlot(path: string, n: number, { store, reader }: SlotReadDeps, signal: AbortSignal): Promise<StoredSlot> {
   const key = slotKey(encodeRepositoryPath(path), n);
-  const bytes = await store.get(key, generationLimits.recordBytes, signal);
+  const bytes = await store.get(key, maxSlotBytes, signal);
   if (bytes === undefined) return { key, state: "missing" };
   try {
     return { key, state: "valid", generation: reader.decode(key, bytes, { n, path }) };
@@ -28,6 +28,22 @@ export async function readStoredSlot(path: string, n: number, { store, reader }:
     if (!CodedError.is(error, "corrupt")) throw error;
     return { key, state: "damaged", bytes, digest: digestOfBytes(bytes) };
   }
+}
+
+/** Generation `n`, from its record alone; undefined if it is not written yet. Errors: those of `readStoredSlot`, `corrupt`. */
+export async function generationAt(
+  path: string,
+  n: number,
+  deps: SlotReadDeps,
+  signal: AbortSignal,
+): Promise<Generation | "unreadable" | undefined> {
+  let slot = await readStoredSlot(path, n, deps, signal);
+  if (slot.state === "missing") {
+    if (((await deps.reader.newestNumber(encodeRepositoryPath(path), signal)) ?? 0) < n) return undefined;
+    // It was lost, or written since.
+    slot = await readStoredSlot(path, n, deps, signal);
+  }
+  return slot.state === "valid" ? slot.generation : "unreadable";
 }
 
 /** How many consecutive unreadable slots a search skips. */

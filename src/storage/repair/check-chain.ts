@@ -1,5 +1,6 @@
 import type { Backup, BackupRecord } from "../backup/backup.ts";
 import type { Generation } from "../records/generation.ts";
+import { generationLimits } from "../records/generation-codec.ts";
 import { replacesContent } from "../records/generation-reader.ts";
 import { readStoredSlot, type SlotReadDeps, type StoredSlot } from "../records/stored-slot.ts";
 import { type CheckOptions, copiedFromBackup, type Findings, mergeFindings, noFindings, problem, repairable } from "./findings.ts";
@@ -74,7 +75,8 @@ async function checkUnreadable(
     if (isDeclaredLost) return noFindings;
   }
   return await repairable(`generation ${n} is ${slot.state} (${slot.key})`, repair, async () => {
-    await rewriteSlot(slot, slot.state === "damaged" ? Buffer.concat([placeholder, slot.bytes]) : placeholder, deps, signal);
+    const marked = slot.state === "damaged" ? Buffer.concat([placeholder, slot.bytes]) : placeholder;
+    await rewriteSlot(slot, marked.subarray(0, generationLimits.recordBytes), deps, signal);
     return "marked as lost; it cannot be restored, and later generations do not need it";
   });
 }

@@ -280,6 +280,7 @@ export class ServicesFixture {
       previewRestore: notFaked,
       openBackup: notFaked,
       historyPastDamage: notFaked,
+      generationAt: notFaked,
       repair: {
         ...{
           checkKnownRecord: notFaked,

@@ -5,8 +5,8 @@ import { TarReader } from "./tar-reader.ts";
 import { paxHeader, type TarEntry, writeTar } from "./write-tar.ts";
 
 const root = "custom_hooks/";
-/** Includes the tar headers. */
-const maxArchiveBytes = maxHookBytes + 2048 * maxHookFiles;
+/** Includes the headers and padding that `hookArchive` writes for the longest paths and link targets. */
+const maxArchiveBytes = maxHookBytes + 6144 * (maxHookFiles + 1);
 
 /** A tar archive with the directory `custom_hooks`. */
 export function hookArchive(files: readonly HookFile[], modifiedSeconds: number): AsyncIterable<Uint8Array> {

@@ -1,6 +1,6 @@
 import { text } from "node:stream/consumers";
 import { CodedError, type RepositoryName } from "../../../base/index.ts";
-import type { ObjectStore } from "../../../objectstore/index.ts";
+import { isObjectTooLarge, type ObjectStore } from "../../../objectstore/index.ts";
 import {
   attachmentKey,
   type Backup,
@@ -29,7 +29,10 @@ const lastingKinds = Object.keys(replacedBy) as Kind[];
 const format = "1";
 const headerPattern = new RegExp(`^${format} ([0-9a-f]{64})\n$`);
 const headerBytes = format.length + 66;
-const maxBytes = 128 * 1024 ** 2;
+/** Every release reads an attachment of this size. */
+const maxNewBytes = 128 * 1024 ** 2;
+/** The bound of reads. Releases up to 0.2.0 did not check what they wrote, and JSON may escape every character of the hooks' paths. */
+const maxBytes = 160 * 1024 ** 2;
 
 /**
  * JSON documents that belong to one incarnation of a repository but to none of its generations. The last write wins. Each is stored as a
@@ -56,7 +59,9 @@ export class Attachments {
     signal: AbortSignal,
   ): Promise<{ readonly value: T; readonly digest: string } | undefined> {
     const key = attachmentKey(incarnation, kind);
-    const stored = await this.#deps.store.get(key, maxBytes, signal);
+    const stored = await this.#deps.store.get(key, maxBytes, signal).catch((error: unknown) => {
+      throw isObjectTooLarge(error) ? damaged(kind, key) : error;
+    });
     if (!stored) return undefined;
     const bytes = Buffer.from(stored.buffer, stored.byteOffset, stored.byteLength);
     const json = bytes.subarray(bytes.indexOf("\n") + 1);
@@ -110,8 +115,13 @@ export class Attachments {
     return digest;
   }
 
+  /** Errors: `limit_exceeded`. */
   async put(incarnation: PoolIncarnation, kind: Kind, value: object, signal: AbortSignal): Promise<void> {
     const json = Buffer.from(JSON.stringify(value));
+    const sizeBytes = headerBytes + json.length;
+    if (sizeBytes > maxNewBytes) {
+      throw new CodedError("limit_exceeded", `the repository's ${kind} object may take at most ${maxNewBytes} bytes`, { sizeBytes });
+    }
     await this.#deps.store.put(
       attachmentKey(incarnation, kind),
       Buffer.concat([Buffer.from(`${format} ${digestOfBytes(json)}\n`), json]),

@@ -9,13 +9,13 @@ import {
   type PendingEntry,
   parseOutboxEntry,
 } from "../../../hooks/index.ts";
-import { listPages, type ObjectStore } from "../../../objectstore/index.ts";
+import { isObjectTooLarge, listPages, type ObjectStore } from "../../../objectstore/index.ts";
 import { type CommittedEntry, zeroOid } from "../../../refs/index.ts";
 import { digestOfBytes, type Generation, outboxPrefix, type RepositoryStorage } from "../../../storage/index.ts";
 
 export interface StoredOutboxDeps {
   readonly store: Pick<ObjectStore, "put" | "get" | "list" | "delete">;
-  readonly storage: Pick<RepositoryStorage, "historyPastDamage" | "refTable">;
+  readonly storage: Pick<RepositoryStorage, "generationAt" | "refTable">;
   readonly clock: Clock;
   readonly cluster: OutboxCluster;
 }
@@ -34,6 +34,8 @@ export interface OutboxCluster {
 
 /** A push whose entry was not renewed for this long will never be committed. */
 const abandonedAfterMs = 3_600_000;
+/** The bound of reads. Earlier releases did not check what they wrote. */
+const maxStoredBytes = 4 * maxNoticeBytes;
 
 /** The hooks' outbox in the object store, so that another node can notify the hooks if this one dies. */
 export class StoredOutbox implements Outbox {
@@ -45,17 +47,26 @@ export class StoredOutbox implements Outbox {
     maxSize: 16 * 1024 ** 2,
     sizeCalculation: (entries) => entries.reduce((sum, { moved }) => sum + 256 + moved.length, 256),
   });
+  /** The ids of the stored entries that exceed the limit already. Their delivery may still record its progress. */
+  readonly #oversize = new Set<string>();
 
   constructor(deps: StoredOutboxDeps) {
     this.#deps = deps;
   }
 
+  /** Errors: `limit_exceeded`, those of the store. */
   async put(entry: OutboxEntry, signal: AbortSignal): Promise<void> {
-    await this.#deps.store.put(this.#key(entry), encodeEntry(entry), signal);
+    const bytes = encodeEntry(entry);
+    if (bytes.length > (this.#oversize.has(entry.id) ? maxStoredBytes : maxNoticeBytes)) {
+      const message = `the post-receive event of a push may take at most ${maxNoticeBytes} bytes; push fewer refs at once`;
+      throw new CodedError("limit_exceeded", message, { sizeBytes: bytes.length });
+    }
+    await this.#deps.store.put(this.#key(entry), bytes, signal);
   }
 
   async remove(entry: OutboxEntry, signal: AbortSignal): Promise<void> {
     await this.#deps.store.delete(this.#key(entry), signal);
+    this.#oversize.delete(entry.id);
   }
 
   async *pending(signal: AbortSignal): AsyncGenerator<PendingEntry> {
@@ -68,15 +79,25 @@ export class StoredOutbox implements Outbox {
         const [folder = "", id = ""] = key.slice(outboxPrefix.length).split("/");
         if (folder !== own && live.has(folder)) continue;
         const read = async (readSignal: AbortSignal) => {
-          const text = await store.get(key, maxNoticeBytes, readSignal);
-          const entry = text && decodeEntry(text);
-          if (text && !entry)
-            throw new CodedError("corrupt", "a damaged outbox entry cannot be delivered; delete it from the store", { key });
+          const entry = await this.#read(key, readSignal);
           return entry && (folder === own || cluster.isMine(entry.repository.relativePath)) ? entry : undefined;
         };
         yield { id, read };
       }
     }
+  }
+
+  /** Errors: `corrupt`. */
+  async #read(key: string, signal: AbortSignal): Promise<OutboxEntry | undefined> {
+    const damaged = () => new CodedError("corrupt", "a damaged outbox entry cannot be delivered; delete it from the store", { key });
+    const bytes = await this.#deps.store.get(key, maxStoredBytes, signal).catch((error: unknown) => {
+      throw isObjectTooLarge(error) ? damaged() : error;
+    });
+    if (!bytes) return undefined;
+    const entry = decodeEntry(bytes);
+    if (!entry) throw damaged();
+    if (bytes.length > maxNoticeBytes) this.#oversize.add(entry.id);
+    return entry;
   }
 
   /** Looks for the record that commits the entry. Where a record does not list its entries, infers what it may have moved. */
@@ -91,10 +112,9 @@ export class StoredOutbox implements Outbox {
       const cacheKey = `${n} ${repository.relativePath}`;
       let listed = this.#committed.get(cacheKey);
       if (!listed) {
-        const [record] = await storage.historyPastDamage(repository.relativePath, { from: n, limit: 1 }, signal);
-        if (record && "unreadable" in record) return { commands };
-        if (record?.generation.n !== n) return { commands: found(), ...(!isAbandoned && { openAfter: n - 1 }) };
-        const { generation } = record;
+        const generation = await storage.generationAt(repository.relativePath, n, signal);
+        if (generation === "unreadable") return { commands };
+        if (!generation) return { commands: found(), ...(!isAbandoned && { openAfter: n - 1 }) };
         if (generation.state === "deleted") break;
         listed = listedEntries(generation);
         if (listed) this.#committed.set(cacheKey, listed);
@@ -115,10 +135,10 @@ export class StoredOutbox implements Outbox {
   ): Promise<OutboxEntry["commands"]> {
     const { storage } = this.#deps;
     const { path, n, repoId, writer, objectFormat } = generation;
-    const [previous] = n > 1 ? await storage.historyPastDamage(path, { from: n - 1, limit: 1 }, signal) : [];
-    if (previous && "unreadable" in previous) return commands;
+    const previous = n > 1 ? await storage.generationAt(path, n - 1, signal) : undefined;
+    if (previous === "unreadable") return commands;
     try {
-      using before = previous?.generation.repoId === repoId ? await storage.refTable(previous.generation, signal) : undefined;
+      using before = previous?.repoId === repoId ? await storage.refTable(previous, signal) : undefined;
       using after = await storage.refTable(generation, signal);
       const none = zeroOid(objectFormat);
       const notified = new Set(inferred);

@@ -1,10 +1,21 @@
 import { readFile } from "node:fs/promises";
-import { type ByteString, CodedError } from "../../../base/index.ts";
-import { applyUpdates, emptyRefTable, type ObjectFormat, type PackedRefTable, parseRefTable } from "../../../refs/index.ts";
+import { type ByteString, CodedError, forEachInSlices } from "../../../base/index.ts";
+import {
+  applyUpdates,
+  checkTableSize,
+  emptyRefTable,
+  formatRef,
+  type ObjectFormat,
+  type PackedRefTable,
+  parseRefTable,
+  type RefView,
+} from "../../../refs/index.ts";
 import { type FileScan, StampedFile, toPath } from "../file-stamp.ts";
 
 /** The header that current versions of git write. */
 const currentHeader = "# pack-refs with: peeled fully-peeled sorted \n";
+/** The bound of reads. Stock git, and `git gc` under releases up to 0.2.0, write a file of any size. */
+const maxFileBytes = 1024 ** 3;
 
 export interface PackedRefs {
   readonly table: PackedRefTable;
@@ -36,11 +47,20 @@ export class PackedRefsFile {
   }
 }
 
+/** Call this before git packs `refs`. Errors: `limit_exceeded` if not every release could read the file. */
+export async function checkPackable(refs: Pick<RefView, "withPrefix">): Promise<void> {
+  let sizeBytes = currentHeader.length;
+  await forEachInSlices(refs.withPrefix("refs/"), (entry) => {
+    sizeBytes += formatRef(entry).length;
+  });
+  checkTableSize(sizeBytes);
+}
+
 /** Parses `packed-refs` of any version of git. Errors: `corrupt`. */
 function parsePackedRefs(bytes: Uint8Array, format: ObjectFormat): PackedRefs {
   const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (text.length === 0 || text.toString("latin1", 0, currentHeader.length) === currentHeader) {
-    return { table: parseRefTable(text, format), fullyPeeled: true };
+    return { table: parseRefTable(text, format, maxFileBytes), fullyPeeled: true };
   }
   const updates: { ref: ByteString; oldOid: string; newOid: string; peeledOid?: string }[] = [];
   let traits = "";

@@ -6,6 +6,7 @@ import { noMetrics, silentLogger } from "../../../../../src/observability/index.
 import { parseRefTable, type RefUpdate } from "../../../../../src/refs/index.ts";
 import { StoredOutbox } from "../../../../../src/repository/clustered/attachments/stored-outbox.ts";
 import { createRepositoryStorage, formatOf, type PublishRequest, type RepositoryStorage } from "../../../../../src/storage/index.ts";
+import { encodeRepositoryPath, slotKey } from "../../../../../src/storage/records/keys.ts";
 import { readAll } from "../../../../support/base/read-all.ts";
 import { MemoryObjectStore } from "../../../../support/storage/memory-object-store.ts";
 import { provenStorage } from "../../../../support/storage/scratch-storage.ts";
@@ -138,8 +139,16 @@ test("each record is read once, however many entries are looked for and how ofte
   const outbox = outboxOf("n2");
   const entry = entryOf([a]);
   for (let i = 0; i < 5; i++) await push(entryOf([command(`other${i}`, zero, two)]));
+  const [gets, refTables] = [vi.spyOn(store, "get"), vi.spyOn(storage, "refTable")];
   await outbox.appliedCommands(entry, neverAborted);
-  const reads = vi.spyOn(storage, "historyPastDamage");
+  expect([gets.mock.calls.length, refTables.mock.calls.length]).toEqual([6, 0]);
+  const reads = vi.spyOn(storage, "generationAt");
   for (const one of [entry, entryOf([b])]) expect(await outbox.appliedCommands(one, neverAborted)).toEqual({ commands: [], openAfter: 6 });
-  expect(reads.mock.calls.map(([, { from }]) => from)).toEqual([7, 7]);
+  expect(reads.mock.calls.map(([, n]) => n)).toEqual([7, 7]);
+});
+
+test("an entry counts as committed if a record that may commit it is lost", async () => {
+  for (const name of ["x", "y"]) await push(entryOf([command(name, zero, two)]));
+  await store.delete(slotKey(encodeRepositoryPath(path), 2), neverAborted);
+  expect(await applied(entryOf([a]))).toEqual({ commands: [a] });
 });
