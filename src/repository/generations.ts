@@ -41,7 +41,7 @@ export interface RestoreChoice {
 export interface RestoreResult {
   /** The new generation; 0 after a dry run. */
   readonly generation: number;
-  readonly plan: RestorePlan;
+  readonly plan: RestorePlan & { readonly addsHooks: boolean };
 }
 
 /** What to restore from a backup, and how. */

@@ -69,6 +69,7 @@ export function previewJson(response: { readonly preview: Preview | null }): Rec
     creates_repository: preview.createsRepository,
     past_damage: preview.pastDamage,
     added_protection: preview.addedProtection.map(refText),
+    adds_hooks: preview.addsHooks,
   };
 }
 
@@ -90,6 +91,7 @@ function formatPreview(preview: Preview): string {
     `deletions: ${deleted}, moves: ${moved}, creations: ${created}`,
     preview.createsRepository && "the repository does not exist, and is created",
     preview.addedProtection.length > 0 && `also protected: ${plain(preview.addedProtection.map(refText).join(" "))}`,
+    preview.addsHooks && "the stored hooks are restored too",
     preview.pastDamage &&
       "the newest generation is unreadable: what it changed is lost, and may be missing from this list; check the settings with gitaly repo info",
   ];

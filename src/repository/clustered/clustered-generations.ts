@@ -4,9 +4,9 @@ import {
   type Backup,
   type Generation,
   type HistoryEntry,
+  ifDamaged,
   newestForClient,
   type Pack,
-  type PoolIncarnation,
   type RepositoryStorage,
   type UnreadableEntry,
 } from "../../storage/index.ts";
@@ -27,6 +27,7 @@ import type {
   RestoreResult,
 } from "../generations.ts";
 import type { RepositoryVersion } from "../repository-version.ts";
+import { restoredHooks } from "./attachments/restored-hooks.ts";
 import { PackCopies } from "./pack-copies.ts";
 import { purgeCache } from "./purge/purge-cache.ts";
 import { type PurgeDeps, purgeRepository } from "./purge/purge-repository.ts";
@@ -87,14 +88,14 @@ export class ClusteredGenerations implements Generations {
       storage.fetchArtifact(earlier, artifact, file, limited).catch(withRestoreRemedy);
     await using packs = new PackCopies(fetch, cache);
     const copies = (wanted: readonly Pack[], limited: AbortSignal) => packs.copy(wanted, limited);
-    const attach = async (incarnation: PoolIncarnation, limited: AbortSignal) => {
-      if (incarnation.repoId !== earlier.repoId) await attachments.inherit(attachments, earlier, incarnation, limited);
-    };
+    const live = await storage.newest(path, signal).catch(ifDamaged(undefined));
+    const { addsHooks, attach } = await restoredHooks({ earlier, live, names }, attachments, attachments, signal);
     try {
-      if (choice.isDryRun) return { generation: 0, plan: await storage.previewRestore({ path, earlier, names }, signal) };
+      if (choice.isDryRun)
+        return { generation: 0, plan: { ...(await storage.previewRestore({ path, earlier, names }, signal)), addsHooks } };
       const { generation, plan } = await storage.restore({ path, earlier, names, confirmed, copies, attach }, signal);
       this.#deps.onChanged(generation);
-      return { generation: generation.n, plan };
+      return { generation: generation.n, plan: { ...plan, addsHooks } };
     } catch (error) {
       if (CodedError.is(error, "artifact_missing")) throw notRetained(earlier, error);
       return locateDamage(error);

@@ -9,10 +9,10 @@ import {
   type Pack,
   type PoolIncarnation,
   type RepositoryStorage,
-  type RestorePlan,
 } from "../../storage/index.ts";
 import type { BackupChoice, BackupRestoreResult } from "../generations.ts";
 import type { Attachments } from "./attachments/attachments.ts";
+import { restoredHooks } from "./attachments/restored-hooks.ts";
 import { copiedBytes, PackCopies } from "./pack-copies.ts";
 
 export interface RestoreFromBackupDeps {
@@ -36,17 +36,23 @@ export async function restoreFromBackup(
   const earlier = source.generation;
   const checkNotPurged = async (limited: AbortSignal) => {
     if (includesPurged) return;
-    const pools = [earlier, ...(await storage.purge.poolsOf(path, limited).catch(ifDamaged([])))].map(({ poolId }) => poolId);
+    const used = await Promise.all([...new Set([path, earlier.path])].map((each) => storage.purge.poolsOf(each, limited)));
+    const pools = [earlier, ...used.flat()].map(({ poolId }) => poolId);
     if (await backup.predatesPurge(pools, limited)) throw purgedSince(path);
   };
 
   await backup.checkNotAhead(path, signal);
   const target = { path, earlier, names, foreign: { refs: source.refs, isInStore: await source.isInStore(signal) } };
-  const plan = await storage.previewRestore(target, signal);
-  if (path !== earlier.path) checkIsFree(path, plan);
   const live = await storage.newest(path, signal).catch(ifDamaged(undefined));
-  if (!live || missingPacks(live, target).length + (await source.lfsObjectsMissingIn(live, signal)).length > 0)
-    await checkNotPurged(signal);
+  const hooks = await restoredHooks({ earlier, live, names }, attachments.in(backup.store), attachments, signal);
+  const plan = { ...(await storage.previewRestore(target, signal)), addsHooks: hooks.addsHooks };
+  const lacksLfsObjects = live !== undefined && (await source.lfsObjectsMissingIn(live, signal)).length > 0;
+  if (path !== earlier.path && !plan.createsRepository) {
+    // A repeated restore finds its own result. Nothing is written to a repository that had the new name before.
+    if (!live || lacksLfsObjects || changesAnything(plan)) throw nameIsTaken(path);
+    return { generation: choice.isDryRun ? 0 : live.n, plan, restored: earlier };
+  }
+  if (!live || lacksLfsObjects || missingPacks(live, target).length > 0) await checkNotPurged(signal);
   if (choice.isDryRun) return { generation: 0, plan, restored: earlier };
 
   // A purge may run while the files are copied, so each step checks again.
@@ -61,25 +67,27 @@ export async function restoreFromBackup(
     const missing = await source.lfsObjectsMissingIn(incarnation, limited);
     if (missing.length > 0) await checkNotPurged(limited);
     await source.copyLfsObjects(missing, incarnation, limited);
-    if (!names || plan.createsRepository) await attachments.inherit(attachments.in(backup.store), earlier, incarnation, limited);
+    await hooks.attach(incarnation, limited);
   };
   // A repository that takes the new name meanwhile must stay as it is.
   const confirmed = choice.confirmed ?? (path === earlier.path ? undefined : plan.digest);
   const result = await storage.restore({ ...target, confirmed, copies, attach }, signal);
   deps.onChanged(result.generation);
-  return { generation: result.generation.n, plan: result.plan, restored: earlier };
+  return { generation: result.generation.n, plan: { ...plan, ...result.plan }, restored: earlier };
 }
 
-/** A repeated restore finds its own result, and changes nothing. */
-function checkIsFree(relativePath: string, { createsRepository, isPastDamage, counts }: RestorePlan): void {
-  if (createsRepository || (!isPastDamage && counts.deleted + counts.moved + counts.created === 0)) return;
-  throw new CodedError("repository_exists", "another repository has the new name; choose a free one", { relativePath });
+function changesAnything({ counts, addedProtection, addsHooks, isPastDamage }: BackupRestoreResult["plan"]): boolean {
+  return counts.deleted + counts.moved + counts.created + addedProtection.length > 0 || addsHooks || isPastDamage;
+}
+
+function nameIsTaken(relativePath: string): CodedError {
+  return new CodedError("repository_exists", "another repository has the new name; choose a free one", { relativePath });
 }
 
 function purgedSince(relativePath: string): CodedError {
   return new CodedError(
     "failed_precondition",
-    "the repository or a fork was purged after this backup was made, so the restore may bring back what was erased; " +
+    "the repository or a fork was purged, and this backup may still have what was erased; " +
       "use a newer backup, or add --include-purged and purge it again",
     { relativePath },
   );

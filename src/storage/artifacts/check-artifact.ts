@@ -1,5 +1,5 @@
 import { digestOfObject, findObject, inBatches, type ObjectStore } from "../../objectstore/index.ts";
-import { type Artifact, artifactsOf, type Generation } from "../records/generation.ts";
+import { type Artifact, artifactsOf, type Generation, type Pack } from "../records/generation.ts";
 import { artifactKey, parseArtifactName } from "../records/keys.ts";
 
 /** The first object file of a generation that is missing from the store or has the wrong size. */
@@ -10,6 +10,17 @@ export async function firstMissingArtifact(store: ObjectStore, generation: Gener
     if (await artifactDamage(store, generation.poolId, artifact, false, signal)) missing.add(artifact);
   });
   return artifacts.find((artifact) => missing.has(artifact));
+}
+
+/** Whether the store lacks a file that a restore copies for these packs of a generation. It copies no reverse index. */
+export async function lacksPackFiles(
+  store: ObjectStore,
+  generation: Generation,
+  packs: readonly Pack[],
+  signal: AbortSignal,
+): Promise<boolean> {
+  const copied = packs.map(({ reverseIndex: _, ...pack }) => pack);
+  return (await firstMissingArtifact(store, { ...generation, packs: copied, commitGraph: undefined }, signal)) !== undefined;
 }
 
 /** Whether an object file that was added after `earlier`, or else any, is damaged. Reads those files in full. */

@@ -1,7 +1,7 @@
 import { CodedError, type Fields } from "../../base/index.ts";
 import { inBatches, type ListedObject } from "../../objectstore/index.ts";
 import type { RefStack } from "../../refs/index.ts";
-import { artifactDamage, firstMissingArtifact } from "../artifacts/check-artifact.ts";
+import { artifactDamage, lacksPackFiles } from "../artifacts/check-artifact.ts";
 import { type HeldRefs, RefTables } from "../artifacts/ref-tables.ts";
 import { readInheritance } from "../lfs/inheritance.ts";
 import { lfsObjectKey, type PoolIncarnation } from "../lfs/lfs-keys.ts";
@@ -114,9 +114,7 @@ async function findGeneration(backup: Backup, path: string, wanted: number | und
 
 async function checkComplete({ store }: Backup, generation: Generation, signal: AbortSignal): Promise<void> {
   const { path, poolId, n } = generation;
-  // A restore takes no other files.
-  const packs = generation.packs.map(({ reverseIndex: _, ...pack }) => pack);
-  let isComplete = !(await firstMissingArtifact(store, { ...generation, packs, commitGraph: undefined }, signal));
+  let isComplete = !(await lacksPackFiles(store, generation, generation.packs, signal));
   for (const table of generation.refTables) isComplete &&= !(await artifactDamage(store, poolId, table, false, signal));
   if (isComplete) return;
   const message = `the backup lacks files of generation ${n}, probably because the source had collected or purged them; use an older backup`;

@@ -1,5 +1,5 @@
 import { type ListedObject, listAll, type ObjectStore } from "../../objectstore/index.ts";
-import { attachmentKey, inheritanceKey, lfsPrefix, parseLfsKey } from "../lfs/lfs-keys.ts";
+import { attachmentKey, inheritanceKey, lfsPrefix, parseLfsKey, withoutRecordKey } from "../lfs/lfs-keys.ts";
 import { artifactsPrefix, parseArtifactName } from "../records/keys.ts";
 import { withoutLabel } from "../records/labels.ts";
 
@@ -20,10 +20,11 @@ export async function listPoolFiles(store: ObjectStore, poolId: string, signal: 
   const lfsObjects = await listAll(store, lfsPrefix(poolId), signal);
   const withLfsObjects = new Set(lfsObjects.flatMap(({ key }) => parseLfsKey(key)?.repoId ?? []));
   const written = incarnationsWithSeveralTransactions(artifacts.keys());
-  for (const { key } of lfsObjects) {
+  const keys = new Set(lfsObjects.map(({ key }) => key));
+  for (const key of keys) {
     const repoId = parseLfsKey(key)?.repoId;
-    if (repoId === undefined) continue;
-    // Only these are written before the first record.
+    if (repoId === undefined || keys.has(withoutRecordKey({ poolId, repoId }))) continue;
+    // Only these are otherwise written before the first record.
     if (key !== inheritanceKey({ poolId, repoId }) && key !== attachmentKey({ poolId, repoId }, "custom-hooks")) written.add(repoId);
   }
   return { artifacts, lfsObjects, written, withLfsObjects };

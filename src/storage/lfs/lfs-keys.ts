@@ -66,6 +66,14 @@ export function inheritanceKey(incarnation: PoolIncarnation): string {
   return `${incarnationPrefix(incarnation)}from`;
 }
 
+/**
+ * The key of an empty object that exists while an incarnation gets LFS objects before its first record. It sorts last, so that a collector
+ * deletes it last.
+ */
+export function withoutRecordKey(incarnation: PoolIncarnation): string {
+  return `${incarnationPrefix(incarnation)}without-record`;
+}
+
 /** The prefix of the records with the locks of a repository. */
 export function lfsLocksPrefix(incarnation: PoolIncarnation): string {
   return `${incarnationPrefix(incarnation)}locks/`;

@@ -10,7 +10,8 @@ type Settings = Pick<Generation, "protectedBranches" | "settings">;
  * `limit_exceeded`, since no pattern may be dropped.
  */
 export function keptSettings(newest: Generation | undefined, restored: Generation): Settings {
-  const current = newest ?? restored;
+  // Under a new name, the repository inherits nothing from one that was removed there.
+  const current = newest?.path === restored.path ? newest : restored;
   const protectedBranches = [...new Set([...current.protectedBranches, ...restored.protectedBranches])].sort();
   if (protectedBranches.length > maxProtectedBranches) {
     const first = current.state === "live" ? "" : "restore the last generation before the removal, ";

@@ -1,6 +1,6 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
 import type { ProtectedBranches, RefStack } from "../../refs/index.ts";
-import { firstMissingArtifact } from "../artifacts/check-artifact.ts";
+import { firstMissingArtifact, lacksPackFiles } from "../artifacts/check-artifact.ts";
 import type { HeldRefs, RefTables } from "../artifacts/ref-tables.ts";
 import type { ChangeDeps } from "../commit/change-repository.ts";
 import { type Base, basePastDamage } from "../commit/past-damage.ts";
@@ -74,7 +74,7 @@ export async function previewRestore(target: RestoreTarget, deps: ChangeDeps, si
   const { base, step } = await prepareRestore(target, held, deps, signal);
   const { earlier, foreign } = target;
   const packs = base.generation?.state === "live" && !base.isStandIn ? missingPacks(base.generation, target) : earlier.packs;
-  if (!foreign && (await firstMissingArtifact(deps.store, { ...earlier, packs, commitGraph: undefined }, signal))) {
+  if (!foreign && (await lacksPackFiles(deps.store, earlier, packs, signal))) {
     throw new CodedError("artifact_missing", "a file of the generation is not in the store", { relativePath: target.path });
   }
   return await step.plan(signal);
@@ -106,7 +106,8 @@ export async function prepareRestore(
     if (names && isPastDamage) throw othersAreDamaged(path);
     const wanted = names ? withNamedRefs(current, restored, names) : restored;
     const kept = keptSettings(generation, earlier);
-    const addedProtection = kept.protectedBranches.filter((pattern) => !generation?.protectedBranches.includes(pattern));
+    const known = live || path === earlier.path ? generation?.protectedBranches : [];
+    const addedProtection = kept.protectedBranches.filter((pattern) => !known?.includes(pattern));
     const plan = async (own: AbortSignal) => ({
       ...(await refDifferences(current, wanted, own)),
       createsRepository: !live,

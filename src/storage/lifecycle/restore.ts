@@ -5,7 +5,7 @@ import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
 import { firstMissingArtifact, hasDamageSince } from "../artifacts/check-artifact.ts";
 import { type StoredRefs, storeRefs } from "../artifacts/store-refs.ts";
 import { type ChangeDeps, changeRepository } from "../commit/change-repository.ts";
-import type { PoolIncarnation } from "../lfs/lfs-keys.ts";
+import { type PoolIncarnation, withoutRecordKey } from "../lfs/lfs-keys.ts";
 import { LfsObjects } from "../lfs/lfs-objects.ts";
 import { contentDigest, type Generation, type Pack } from "../records/generation.ts";
 import { generationLimits } from "../records/generation-codec.ts";
@@ -120,6 +120,7 @@ async function recreate(
   const hasLfsObjects = !foreign && removed !== undefined && (await new LfsObjects(deps).hasAny(earlier, signal));
   const { refs: _, ...heads } = wanted;
   const content = async (scope: UploadScope, limited: AbortSignal, before: Generation | undefined) => {
+    if (foreign) await deps.store.put(withoutRecordKey(scope), new Uint8Array(), limited);
     await request.attach?.(scope, limited);
     return {
       ...heads,
@@ -131,12 +132,15 @@ async function recreate(
   };
   // LFS objects stay where they are, so the repository returns to its pool.
   const poolId = hasLfsObjects ? { poolId: earlier.poolId } : {};
-  return await beginIncarnation(
+  const created = await beginIncarnation(
     { path, kind: "restore", actor, objectFormat: earlier.objectFormat, content, ...poolId },
     options,
     deps,
     signal,
   );
+  // The restore has succeeded. If the key stays, only the loss of all records goes unnoticed.
+  if (foreign) await deps.store.delete(withoutRecordKey(created), signal).catch(() => {});
+  return created;
 }
 
 /** Lets a restored repository read the LFS objects of the removed one, which a collector keeps as long as its generations. */

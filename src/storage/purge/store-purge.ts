@@ -7,9 +7,17 @@ import { type Member, PoolMembers, type PoolMembersOptions } from "../collect/po
 import type { ChangeDeps } from "../commit/change-repository.ts";
 import { forksOfAcceptedKey, parseLfsKey } from "../lfs/lfs-keys.ts";
 import { ifDamaged } from "../records/damage-error.ts";
-import type { Artifact } from "../records/generation.ts";
+import type { Artifact, Generation } from "../records/generation.ts";
 import { firstOfIncarnation } from "../records/incarnation-span.ts";
-import { artifactsPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeTimesPrefix, tombstonesPrefix } from "../records/keys.ts";
+import {
+  artifactsPrefix,
+  encodeRepositoryPath,
+  forkMarkersPrefix,
+  markersPrefix,
+  parseMarkerName,
+  purgeTimesPrefix,
+  tombstonesPrefix,
+} from "../records/keys.ts";
 
 /** The copies of some LFS objects in a pool. */
 interface LfsCopies {
@@ -94,14 +102,18 @@ export function createStorePurge(options: PoolMembersOptions, deps: ChangeDeps):
 
 async function poolsOf(path: string, deps: ChangeDeps, signal: AbortSignal): Promise<readonly UsedPool[]> {
   const pools = new Map<string, UsedPool>();
-  for (let last = await deps.reader.newest(path, signal); last; ) {
+  // A lost record must not hide the incarnations before it.
+  const readableUpTo = async (from: number) => {
+    let found: Generation | undefined;
+    for (let n = from; n > 0 && !found; n--) found = await deps.reader.slot(path, n, signal).catch(ifDamaged(undefined));
+    return found;
+  };
+  for (let last = await readableUpTo((await deps.reader.newestNumber(encodeRepositoryPath(path), signal)) ?? 0); last; ) {
     const { n, poolId, repoId, objectFormat, ancestors } = await firstOfIncarnation(last, deps, signal);
     const known = pools.get(poolId);
     const incarnations = { repoIds: new Set(known?.repoIds).add(repoId), ancestors: new Set([...(known?.ancestors ?? []), ...ancestors]) };
     pools.set(poolId, { path, poolId, objectFormat, ...incarnations });
-    last = undefined;
-    // A lost record must not hide the incarnations before it.
-    for (let before = n - 1; before > 0 && !last; before--) last = await deps.reader.slot(path, before, signal).catch(ifDamaged(undefined));
+    last = await readableUpTo(n - 1);
   }
   return [...pools.values()];
 }

@@ -15,6 +15,7 @@ import {
   notInBackup,
   problem,
   repairable,
+  restorePurged,
 } from "./findings.ts";
 
 /** Checks a repository's own and inherited LFS objects, and its locks. Without `content`, finds only lost objects. */
@@ -28,15 +29,14 @@ async function checkObjects(incarnation: Generation, options: CheckOptions, stor
   const { content, backup } = options;
   const stored = await listReadableLfsObjects(incarnation, store, signal);
   const inBackup = backup && (await listReadableLfsObjects(incarnation, backup.store, signal));
-  const copyBack = async (oid: string, key: string) => {
-    const copy = inBackup?.contents.get(oid);
-    if (!backup || !copy) return false;
-    backup.expect(copy.sizeBytes);
-    return await backup.copy({ key: copy.key, sha256: oid }, key, signal);
-  };
   const found: Findings[] = [];
-  const handle = async (oid: string, key: string, damage: string, remedy: string) =>
-    found.push((await copyBack(oid, key)) ? copiedFromBackup(damage) : problem(`${damage}${backup ? notInBackup : ""}: ${remedy}`));
+  const handle = async (oid: string, key: string, damage: string, remedy: string) => {
+    const copy = inBackup?.contents.get(oid);
+    backup?.expect(copy?.sizeBytes ?? 0);
+    const isCopied = copy !== undefined && (await backup?.copy({ key: copy.key, sha256: oid }, key, signal));
+    found.push(isCopied ? copiedFromBackup(damage) : problem(`${damage}${backup ? notInBackup : ""}: ${remedy}`));
+    return isCopied;
+  };
   for (const [oid, receipt] of stored.receipts) {
     const key = contentKeyOf(receipt);
     // The content of a running upload may have arrived after the listing had passed its key.
@@ -50,11 +50,18 @@ async function checkObjects(incarnation: Generation, options: CheckOptions, stor
   }
   // An object without a receipt was either lost with it, or purged.
   const vanished = [...(inBackup?.receipts ?? [])].filter(([oid]) => !stored.receipts.has(oid) && !stored.contents.has(oid));
+  if (vanished.length > 0 && (await backup?.predatesPurge([incarnation.poolId], signal))) {
+    const ids =
+      vanished
+        .slice(0, 3)
+        .map(([oid]) => oid)
+        .join(", ") + (vanished.length > 3 ? ` and ${vanished.length - 3} more` : "");
+    return mergeFindings([...found, problem(`LFS object ${ids}: purged since the backup, or lost; ${restorePurged}`)]);
+  }
   for (const [oid, receipt] of vanished) {
-    if (await backup?.predatesPurge([incarnation.poolId], signal)) break;
-    if (!(await copyBack(oid, contentKeyOf(receipt)))) continue;
-    await store.put(receipt, new Uint8Array(), signal);
-    found.push(copiedFromBackup(`LFS object ${oid} and its receipt are lost`));
+    const damage = `LFS object ${oid} and its receipt are lost`;
+    if (await handle(oid, contentKeyOf(receipt), damage, "push it again with git lfs push --all"))
+      await store.put(receipt, new Uint8Array(), signal);
   }
   return mergeFindings(found);
 }

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -11,9 +11,10 @@ import { backUp, digestsBelow, repoCommand } from "../../support/cli/backup-cli.
 import type { FakeCli } from "../../support/cli/fake-cli.ts";
 import { UserScene } from "../../support/cli/user-scene.ts";
 import { archiveOf, entry, storedHooks } from "../../support/hooks/hook-archives.ts";
-import { ServerFixture } from "../../support/server/server-fixture.ts";
+import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 let nodes: ServerFixture;
+let node: ServerNode;
 let scene: UserScene;
 let grpc: string;
 let storeDir: string;
@@ -22,7 +23,8 @@ let backups = 0;
 beforeAll(async () => {
   nodes = await ServerFixture.open();
   storeDir = join(nodes.root, "store");
-  const { server } = await nodes.start("a", { "object-storage": pathToFileURL(storeDir).href });
+  node = await nodes.start("a", { "object-storage": pathToFileURL(storeDir).href });
+  const { server } = node;
   await server.whenReady(neverAborted);
   grpc = server.info.grpc;
   scene = new UserScene(server.info, await tempDir());
@@ -99,15 +101,24 @@ test("a fork comes back with its inherited LFS objects, settings and hooks after
   expect(await backUp(storeDir, backup)).toBe(0);
 });
 
-test("a removed repository gets its hooks back without a backup too", async () => {
+test("a removed repository gets its hooks back without a backup too, but a restore of single refs adds none", async () => {
   await publish("hooked.git");
   await scene.node.call("gitaly.RepositoryService/SetCustomHooks", [
     { repository: named("hooked.git"), data: archiveOf(entry("custom_hooks/update")) },
   ]);
   const [{ generation }] = JSON.parse(await ok("history", "hooked.git", "--json"));
+  const backup = await newBackup();
+  const hasHooks = async () => String(await storedHooks(scene.node, named("hooked.git"))).includes("custom_hooks/update");
+  const restore = (...args: string[]) => ok("restore", "hooked.git", "--generation", String(generation), ...args);
   await ok("rm", "hooked.git", "--yes");
-  await ok("restore", "hooked.git", "--generation", String(generation));
-  expect(String(await storedHooks(scene.node, named("hooked.git")))).toContain("custom_hooks/update");
+  expect(await restore()).toContain("the stored hooks are restored too");
+  expect(await hasHooks()).toBe(true);
+
+  await ok("rm", "hooked.git", "--yes");
+  await ok("create", "hooked.git");
+  await restore("--ref", "main");
+  await restore("--ref", "main", "--from", backup);
+  expect(await hasHooks()).toBe(false);
 });
 
 test("into a live repository, a restore asks before it deletes, --ref keeps the rest, and pruned objects are copied", async () => {
@@ -138,6 +149,10 @@ test("into a live repository, a restore asks before it deletes, --ref keeps the 
 test("--as creates a repository, can be repeated after a failure or a success, and replaces no other", async () => {
   await publish("first.git", { "a.bin": "first" });
   await publish("other.git");
+  // What was removed under the new name passes nothing on.
+  await ok("create", "second.git");
+  await ok("set", "second.git", "--protect", "stranger");
+  await ok("rm", "second.git", "--yes");
   const backup = await newBackup();
   const failing = async (url: string, signal: AbortSignal) => {
     const real = await openStoreReader(url, { clock: systemClock, random: systemRandom, metrics: noMetrics }, signal);
@@ -149,10 +164,21 @@ test("--as creates a repository, can be repeated after a failure or a success, a
 
   expect(await repo(args, { deps: { openStoreReader: failing } })).toMatchObject({ code: 1, stderr: "gitaly: the backup's disk failed\n" });
   expect((await repo(["info", "second.git"])).code).toBe(1);
+  const copies = () => Object.keys(digestsBelow(storeDir)).filter((key) => key.endsWith(digestOfBytes(Buffer.from("first")))).length;
+  expect(copies()).toBe(2);
+  await node.runTask("garbage_collection");
+  expect(copies()).toBe(1);
   expect(JSON.parse(await ok(...args, "--json"))).toMatchObject({ relative_path: "second.git", creates_repository: true });
   expect(JSON.parse(await ok(...args, "--json"))).toMatchObject({ creates_repository: false, refs: [] });
   expect(readFileSync(join(await scene.clone(named("second.git")), "a.bin"), "utf8")).toBe("first");
 
+  expect(JSON.parse(await ok("info", "second.git", "--json")).protected_branches).toEqual([]);
+  expect(Object.keys(digestsBelow(storeDir)).filter((key) => key.endsWith("without-record"))).toEqual([]);
+
+  // It has the same refs, but not the LFS object.
+  await ok("create", "same-refs.git");
+  await push(scene.path("work-first.git"), "same-refs.git", "--no-verify", "main");
+  expect((await repo(args.with(-1, "same-refs.git"))).stderr).toContain("another repository has the new name");
   const others = await refsOf("other.git");
   expect(await repo(args.with(-1, "other.git"))).toMatchObject({
     code: 1,
@@ -177,7 +203,7 @@ test.each(["a Git object", "an LFS object"])("%s that was purged after the backu
 
   for (const extra of [[], ["--dry-run"], ["--yes"], ["--ref", "main"], ["--as", `copy-${path}`]]) {
     const refused = await repo(["restore", path, "--from", backup, ...extra]);
-    expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining("was purged after this backup was made") });
+    expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining("this backup may still have what was erased") });
   }
   expect(files()).toEqual(before);
 
@@ -224,6 +250,22 @@ test("a restore does not fill the slot of a record that the store has lost", asy
 
   await ok("fsck", "lost.git", "--repair", "--from", backup);
   expect([await refsOf("lost.git"), await backUp(storeDir, backup)]).toEqual([refs, 0]);
+});
+
+test("a repair does not bring back purged objects with the records from before the purge", async () => {
+  const work = await publish("gone.git");
+  const backup = await newBackup();
+  await scene.user.git(work, "commit", "-q", "--amend", "-m", "Rewritten");
+  await push(work, "gone.git", "+main");
+  await ok("purge", "gone.git", "--yes", (await scene.user.git(work, "rev-parse", "main@{1}")).trim());
+  const records = join(storeDir, "repos", "p.gone%2egit");
+  rmSync(records, { recursive: true });
+  const { server } = await nodes.start("cold", { "object-storage": pathToFileURL(storeDir).href });
+  await server.whenReady(neverAborted);
+
+  const { code, stdout } = await repoCommand(server.info.grpc, ["fsck", "gone.git", "--repair", "--from", backup]);
+
+  expect([code, stdout, existsSync(records)]).toEqual([1, expect.stringContaining("the backup may have what was purged since"), false]);
 });
 
 test.each([

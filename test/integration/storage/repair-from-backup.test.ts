@@ -86,10 +86,12 @@ test("a repair replaces damaged hooks, and does not bring back a purged LFS obje
   const [key = ""] = await keysOfKinds(store, "LFS object");
   await node.client.cluster.purgeObjects({ ...named("a.git"), lfsObjects: [key.slice(-64)] });
 
-  expect(await repair(node.grpc, backupDir)).toMatchObject({
-    code: 0,
-    stdout: expect.stringContaining("custom-hooks object is damaged: copied"),
-  });
+  const { code, stdout } = await repair(node.grpc, backupDir);
+
+  expect([code, stdout]).toEqual([
+    1,
+    expect.stringMatching(/custom-hooks object is damaged: copied.*\nLFS object \w+: purged since the backup, or lost/),
+  ]);
 
   expect((await attachments.get(newest, "custom-hooks", neverAborted))?.value).toEqual([]);
   expect(await keysOfKinds(store, "LFS object", "LFS receipt")).toEqual([]);

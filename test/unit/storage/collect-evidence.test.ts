@@ -256,6 +256,8 @@ test("a purge finds the pools of a path past a damaged record", async () => {
   const second = await create();
   put(recordOf(first, 2));
   expect((await storage.purge.poolsOf("a", neverAborted)).map(({ poolId }) => poolId)).toEqual([second.poolId, first.poolId]);
+  put(recordOf(second, 3));
+  expect((await storage.purge.poolsOf("a", neverAborted)).map(({ poolId }) => poolId)).toEqual([first.poolId]);
 });
 
 test("a purge of a fork keeps the LFS objects of a source that has only lost its marker", async () => {

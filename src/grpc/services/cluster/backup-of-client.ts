@@ -35,14 +35,19 @@ export async function* withBackupOfClient<Request extends { readonly reply?: Bac
   const ended = sharedAbortController();
   using linked = linkSignals(signal, ended.signal);
   const backup = readerOver((query) => queries.write(query), messages, clock);
-  const outcome = Promise.allSettled([work(first.value, backup, linked.signal).finally(() => queries.end())]);
+  const end = () => {
+    // Reads that still wait send no query then.
+    ended.abort(new CodedError("cancelled", "the call has ended"));
+    queries.end();
+  };
+  const outcome = Promise.allSettled([work(first.value, backup, linked.signal).finally(end)]);
   try {
     for await (const query of readMessages(queries, signal)) yield { query };
     const [settled] = await outcome;
     if (settled.status === "rejected") throw settled.reason;
     yield { result: settled.value };
   } finally {
-    ended.abort(new CodedError("cancelled", "the call has ended"));
+    end();
     await outcome;
   }
 }
@@ -57,6 +62,7 @@ function readerOver(
   let previous: Promise<unknown> = Promise.resolve();
   const ask = async (query: BackupQuery, signal: AbortSignal): Promise<BackupReply__Output> => {
     using _permit = await open.acquire(signal);
+    signal.throwIfAborted();
     send({ ...query, expectedBytes });
     // An aborted query still consumes its reply, so that later ones get theirs.
     const next = previous.then(() => messages.next());

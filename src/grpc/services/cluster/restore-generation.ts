@@ -51,6 +51,6 @@ export async function previewMessage(
     const move = oldOid && newOid ? await moves.check({ name, oldOid, newOid }) : "REF_MOVE_UNSPECIFIED";
     refs.push({ name: bytes(name), oldOid, newOid, oldTarget: bytes(before?.target), newTarget: bytes(after?.target), move });
   }
-  const { counts, createsRepository, isPastDamage, addedProtection, digest } = plan;
-  return { refs, ...counts, createsRepository, pastDamage: isPastDamage, addedProtection: addedProtection.map(bytes), digest };
+  const { counts, createsRepository, isPastDamage, addedProtection, addsHooks, digest } = plan;
+  return { refs, ...counts, createsRepository, pastDamage: isPastDamage, addedProtection: addedProtection.map(bytes), addsHooks, digest };
 }

@@ -24,7 +24,6 @@ export interface AttachmentsDeps {
 const replacedBy = { "custom-hooks": "SetCustomHooks", "object-pool": "DisconnectGitAlternates" } as const;
 /** The others are replaced by the next hook that runs. */
 type Kind = keyof typeof replacedBy | "hook-index" | "hook-paths";
-const lastingKinds = Object.keys(replacedBy) as Kind[];
 
 const format = "1";
 const headerPattern = new RegExp(`^${format} ([0-9a-f]{64})\n$`);
@@ -73,7 +72,7 @@ export class Attachments {
   /** Finds damaged attachments, and replaces those of which the backup has an intact copy. */
   async check(incarnation: Generation, backup: Backup | undefined, signal: AbortSignal): Promise<Findings> {
     const found: Findings[] = [];
-    for (const kind of lastingKinds) {
+    for (const kind of Object.keys(replacedBy) as Kind[]) {
       await this.get(incarnation, kind, signal).catch(async (error: unknown) => {
         if (!CodedError.is(error, "corrupt")) throw error;
         const copy = backup && (await this.in(backup.store).get<object>(incarnation, kind, signal).catch(ifDamaged(undefined)));
@@ -82,19 +81,6 @@ export class Attachments {
       });
     }
     return mergeFindings(found);
-  }
-
-  /** Gives `to` the hooks and the pool link that `from` has in `source`, unless it has its own. Errors: `corrupt`. */
-  async inherit(source: Attachments, from: PoolIncarnation, to: PoolIncarnation, signal: AbortSignal): Promise<void> {
-    for (const kind of lastingKinds) {
-      if (await this.get(to, kind, signal).catch(ifDamaged(undefined))) continue;
-      const earlier = await source.get<object>(from, kind, signal).catch((error: unknown) => {
-        ifDamaged(undefined)(error);
-        const message = `the ${kind} object to restore is damaged; delete ${attachmentKey(from, kind)} to restore without it`;
-        throw new CodedError("corrupt", message);
-      });
-      if (earlier) await this.put(to, kind, earlier.value, signal);
-    }
   }
 
   /** The attachments in another store. */

@@ -29,6 +29,7 @@ export interface RestorePreview {
   'pastDamage'?: (boolean);
   'addedProtection'?: (Buffer | Uint8Array | string)[];
   'digest'?: (string);
+  'addsHooks'?: (boolean);
 }
 
 export interface RestorePreview__Output {
@@ -40,4 +41,5 @@ export interface RestorePreview__Output {
   'pastDamage': (boolean);
   'addedProtection': (Buffer)[];
   'digest': (string);
+  'addsHooks': (boolean);
 }
