@@ -45,7 +45,7 @@ import { benchTransfers } from "./storage-transfers.ts";
 import { benchUriClones } from "./uri-clones.ts";
 
 // npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. --goals adds the goals. storage takes --pushes 10000, calls --packs 64, forks and cold --repo PATH, forge and latency --repo PATH, --peer HOST:PORT and --method CommitDiff (latency: forge, small or holder).
-// clones, calls and creates take --store radosgw; calls and creates take --before CHECKOUT. Three run only by name:
+// clones, calls and creates take --store radosgw; calls, creates and latency take --before CHECKOUT. Three run only by name:
 // regression [--releases COMMIT,...] [--rows push,batch,...] [--rounds 5] [--scale 1],
 // gossip-soak [--minutes 60] and load [--scenario branch|repo|session] [--clients 16] [--seconds 20] [--store radosgw] [--processes 1 | --addr URL [--pid PID]].
 const progress = (line: string) => process.stderr.write(`${line}\n`);
@@ -79,7 +79,7 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
   },
   creates: () => onStore((env) => benchCreates({ repositories: 1000, callers: [1, 16], before: values.before }, env)),
   forge: () => benchForge({ repo: values.repo, peer: peer(), only: values.method }),
-  latency: () => benchLatency({ repo: values.repo, peer: peer(), only: values.method, ...latencyOptions }),
+  latency: () => benchLatency({ repo: values.repo, peer: peer(), only: values.method, before: values.before, ...latencyOptions }),
   reads: () => benchReads({ commits: 1000, calls: 300, rounds: 7 }),
   cold: () => benchCold({ repo: values.repo, mb: 300, rounds: 5 }),
   commits: () => benchCommits({ directories: 500, rounds: 9 }),

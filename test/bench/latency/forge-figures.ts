@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { ScratchCluster } from "../../support/cluster/scratch-cluster.ts";
 import { startPermissiveGitlab } from "../../support/hooks/stub-gitlab.ts";
+import { startEarlierNode } from "../earlier-node.ts";
 import { type Figure, pairwise, timed } from "../figures.ts";
 import { ApiServer } from "../forge/api-server.ts";
 import { compareRows, serverBaseline } from "../forge/compare.ts";
@@ -14,6 +15,8 @@ import { type SlowStore, startSlowStore } from "../slow-store.ts";
 import { roundTripFigure } from "./round-trips.ts";
 
 export interface ForgeLatencyOptions extends Pick<ForgeOptions, "repo" | "peer"> {
+  /** A built checkout whose node is the peer, on a store with the same latency. */
+  readonly before?: string | undefined;
   readonly trials: number;
   readonly warmUpPages: number;
   /** The rounds of pushes that count. One more precedes them. */
@@ -33,19 +36,24 @@ const pushClients = 16;
 
 /** A node under GitLab's hooks on the store with latency, beside a peer or else a node on a directory store. */
 export async function* forgeFigures(options: ForgeLatencyOptions): AsyncGenerator<Figure> {
-  const { repo, peer } = options;
+  const { repo, peer, before } = options;
   const [secret, relativePath] = [randomUUID(), `bench/${randomUUID()}.git`];
   await using gitlab = await startPermissiveGitlab(secret);
   await using store = await startSlowStore();
   const env = { GITALY_AUTH_TOKEN: secret, GITALY_GITLAB_URL: gitlab.url, GITALY_GITLAB_SECRET: secret };
   await using slow = new ScratchCluster({ ...env, GITALY_OBJECT_STORAGE_URL: store.url });
+  await using otherStore = before === undefined ? undefined : await startSlowStore();
   await using local = new ScratchCluster(env);
   const { samples, bundle } = await prepareSource(slow.root, repo);
   using ours = new ApiServer((await slow.start("node")).facts.grpc, secret, relativePath);
-  using other = new ApiServer(peer?.address ?? (await local.start("node")).facts.grpc, peer?.token ?? secret, relativePath);
+  const startOther = () =>
+    before && otherStore
+      ? local.adopt(startEarlierNode(before, `${local.root}/earlier`, { ...env, GITALY_OBJECT_STORAGE_URL: otherStore.url }))
+      : local.start("node");
+  using other = new ApiServer(peer?.address ?? (await startOther()).facts.grpc, peer?.token ?? secret, relativePath);
   await Promise.all([load(ours, bundle), load(other, bundle)]);
   try {
-    yield* measure({ ours, other, peerName: peer ? "peer" : "directory store", store, samples }, options);
+    yield* measure({ ours, other, peerName: peer ? "peer" : before ? "earlier build" : "directory store", store, samples }, options);
   } finally {
     await other.call("RepositoryService/RemoveRepository", {});
   }
