@@ -65,7 +65,7 @@ export async function writeClusterId(store: ObjectStore, clusterId: string, sign
 
 /** Marks the store with this id as moved. */
 export async function writeMoveMark(store: ObjectStore, clusterId: string, target: MoveTarget, signal: AbortSignal): Promise<void> {
-  const description = target.description.replace(/[^!-~]/gu, (char) => encodeURI(char)).slice(0, maxDescriptionLength) || "-";
+  const description = target.description.replace(/[^ -~]/gu, (char) => encodeURI(char)).slice(0, maxDescriptionLength) || "-";
   await store.put(clusterIdKey, Buffer.from(`moved ${clusterId} to ${target.clusterId} ${description}\n`), signal);
 }
 
