@@ -31,6 +31,7 @@ export { configFileVariable } from "./config-file-variable.ts";
 export { crc32 } from "./crc32.ts";
 export { type Deferred, deferred } from "./deferred.ts";
 export { parseDuration, parseLifetime } from "./duration.ts";
+export { entryLimit } from "./entry-limit.ts";
 export { type Code, CodedError, errnoOf, type Fields, unwrapSuppressed } from "./errors.ts";
 export { isNotFound, makeDir, readFileIfExists, undefinedIfNotFound, writeFileAtomic } from "./files.ts";
 export { setHeapGrowth } from "./heap-growth.ts";

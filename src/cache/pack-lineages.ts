@@ -1,4 +1,5 @@
 import { LRUCache } from "lru-cache";
+import { entryLimit } from "../base/index.ts";
 import type { Artifact, Generation, Pack } from "../storage/index.ts";
 import { packArtifacts } from "./hydrate.ts";
 
@@ -26,7 +27,7 @@ export class PackLineages {
     sizeCalculation: ({ newest, superseded }) => 1 + newest.packs.length + (superseded?.packs.length ?? 0),
   });
   /** By the generation's digest. */
-  readonly #keys = new LRUCache<string, string>({ max: 10_000 });
+  readonly #keys = new LRUCache<string, string>(entryLimit(10_000));
   #count = 0;
 
   /**

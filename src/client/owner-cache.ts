@@ -1,4 +1,5 @@
 import { LRUCache } from "lru-cache";
+import { entryLimit } from "../base/index.ts";
 import { type CallRoutingOptions, defaultRoutingOptions, type KnownNodes, noNodes } from "./known-nodes.ts";
 import type { KnownRing } from "./known-ring.ts";
 
@@ -18,7 +19,7 @@ export class OwnerCache {
   #ring: KnownRing | undefined;
 
   constructor(maxEntries: number) {
-    this.#entries = new LRUCache({ max: maxEntries });
+    this.#entries = new LRUCache(entryLimit(maxEntries));
   }
 
   /** The ring most recently reported by a node; undefined if there is none. */

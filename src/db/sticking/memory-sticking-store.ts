@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import type { Clock } from "../../base/index.ts";
+import { type Clock, entryLimit } from "../../base/index.ts";
 import { formatPosition, greater, type Position } from "../position/position.ts";
 import type { StickingStore } from "./sticking-store.ts";
 
@@ -22,7 +22,7 @@ export class MemoryStickingStore implements StickingStore {
   constructor(options: Partial<MemoryStickingOptions>, deps: { readonly clock: Clock }) {
     this.#options = { ...defaultMemoryStickingOptions, ...options };
     this.#clock = deps.clock;
-    this.#entries = new LRUCache({ max: this.#options.maxKeys });
+    this.#entries = new LRUCache(entryLimit(this.#options.maxKeys));
   }
 
   async read(keys: readonly string[]): Promise<readonly (Position | undefined)[]> {

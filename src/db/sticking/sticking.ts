@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { abortable, backgroundClock, type Clock, neverAborted, SingleFlight, startDeadline } from "../../base/index.ts";
+import { abortable, backgroundClock, type Clock, entryLimit, neverAborted, SingleFlight, startDeadline } from "../../base/index.ts";
 import type { Counter, Logger, Metrics } from "../../observability/index.ts";
 import type { Host } from "../hosts/host.ts";
 import type { HostList, ReplicaState } from "../hosts/host-list.ts";
@@ -61,7 +61,7 @@ export class Sticking {
   readonly #asked = new SingleFlight<Position | undefined>();
   /** Every announcement and every publication has a number. For each key the latest one decides. */
   #count = 0;
-  readonly #latest = new LRUCache<string, number>({ max: maxAnnouncedKeys });
+  readonly #latest = new LRUCache<string, number>(entryLimit(maxAnnouncedKeys));
   #poolReads = false;
 
   /** `database` is the load balancer's name. The same keys are independent in another database. */

@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { nextSlice, Slices } from "../../base/index.ts";
+import { entryLimit, nextSlice, Slices } from "../../base/index.ts";
 
 /** The default of git's `core.maxTreeDepth`: git 2.43 and newer walk no deeper tree, and older ones overflow their stack at some depth. */
 export const maxTreeDepth = 2048;
@@ -27,7 +27,7 @@ interface Node {
  * repositories, and a push on top of a known commit reads only its own trees.
  */
 export class TreeDepths {
-  readonly #known = new LRUCache<string, number>({ maxSize: 100_000, sizeCalculation: () => 1 });
+  readonly #known = new LRUCache<string, number>(entryLimit(100_000));
 
   /** Errors: those of `read`. */
   async check(roots: readonly string[], hashBytes: number, read: ReadTrees): Promise<TreeVerdict> {

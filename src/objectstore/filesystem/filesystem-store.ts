@@ -2,7 +2,7 @@ import { constants, type Stats } from "node:fs";
 import { copyFile, type FileHandle, link, open, readdir, readFile, rename, rmdir, stat, unlink } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { LRUCache } from "lru-cache";
-import { type Clock, Coalescer, CodedError, errnoOf, neverAborted, type Random, randomHex } from "../../base/index.ts";
+import { type Clock, Coalescer, CodedError, entryLimit, errnoOf, neverAborted, type Random, randomHex } from "../../base/index.ts";
 import { continueAfter } from "../common/listing.ts";
 import {
   type ByteRange,
@@ -78,7 +78,7 @@ export class FilesystemStore implements ObjectStore {
   readonly #readsFlatSlots: boolean;
   readonly #deps: FilesystemStoreDeps;
   /** Directories whose names, up to the root, this process has made durable: path -> what `fsyncDir` returned for it. */
-  readonly #durable = new LRUCache<string, string>({ max: 10_000 });
+  readonly #durable = new LRUCache<string, string>(entryLimit(10_000));
   /** New repositories share a parent directory, and one fsync makes durable all entries that existed when it began. */
   readonly #dirSyncs = new Coalescer<string>();
   readonly #warm: WarmDirectories;

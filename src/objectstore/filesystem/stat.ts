@@ -1,6 +1,6 @@
 import { type Stats, statSync } from "node:fs";
 import { LRUCache } from "lru-cache";
-import type { Clock } from "../../base/index.ts";
+import { type Clock, entryLimit } from "../../base/index.ts";
 import { ignoreMissing } from "./errors.ts";
 
 /** For this long after an access, the kernel is expected to have a directory's entries cached. */
@@ -12,7 +12,7 @@ const warmMs = 30_000;
  */
 export class WarmDirectories {
   readonly #clock: Clock;
-  readonly #accessedMs = new LRUCache<string, number>({ max: 10_000 });
+  readonly #accessedMs = new LRUCache<string, number>(entryLimit(10_000));
 
   constructor(clock: Clock) {
     this.#clock = clock;

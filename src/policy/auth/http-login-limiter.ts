@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { type Clock, CodedError, networkOf } from "../../base/index.ts";
+import { type Clock, CodedError, entryLimit, networkOf } from "../../base/index.ts";
 
 const windowMs = 60_000;
 /** Maximum failed attempts per minute from one address: for one user, and for all users. */
@@ -36,7 +36,7 @@ export class LoginLimiter {
 class FixedWindowLimiter {
   readonly #limit: number;
   readonly #clock: Clock;
-  readonly #windows = new LRUCache<string, Window>({ max: 10_000 });
+  readonly #windows = new LRUCache<string, Window>(entryLimit(10_000));
 
   constructor(limit: number, clock: Clock) {
     this.#limit = limit;

@@ -1,7 +1,7 @@
 import { createHmac } from "node:crypto";
 import { compare } from "bcrypt";
 import { LRUCache } from "lru-cache";
-import { type Clock, type Random, Semaphore, SingleFlight } from "../../base/index.ts";
+import { type Clock, entryLimit, type Random, Semaphore, SingleFlight } from "../../base/index.ts";
 import type { Credentials } from "./http-authenticator.ts";
 import { LoginLimiter } from "./http-login-limiter.ts";
 import type { PasswordFile } from "./http-password-file.ts";
@@ -25,7 +25,7 @@ export class Passwords {
   readonly #deps: PasswordsDeps;
   readonly #secret: Uint8Array;
   /** Keyed by a digest of user, password and hash, so that changing the file's line invalidates the result. */
-  readonly #results = new LRUCache<string, boolean>({ max: 10_000 });
+  readonly #results = new LRUCache<string, boolean>(entryLimit(10_000));
   readonly #running = new SingleFlight<boolean>();
   readonly #permits = new Semaphore(maxChecks, maxWaiting);
   readonly #loginLimiter: LoginLimiter;

@@ -1,7 +1,7 @@
 import { createHmac } from "node:crypto";
 import { LRUCache } from "lru-cache";
 import * as z from "zod";
-import { type Clock, CodedError, parseJson, type Random, Semaphore, SingleFlight, startDeadline } from "../../base/index.ts";
+import { type Clock, CodedError, entryLimit, parseJson, type Random, Semaphore, SingleFlight, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { AuthRequest, Credentials, HttpAuthenticator, Principal } from "./http-authenticator.ts";
 import type { HttpPost } from "./http-client.ts";
@@ -65,7 +65,7 @@ export class Webhook implements HttpAuthenticator {
   readonly #options: WebhookOptions;
   readonly #deps: WebhookDeps;
   readonly #key: Uint8Array;
-  readonly #permissions = new LRUCache<string, Permission>({ max: 50_000 });
+  readonly #permissions = new LRUCache<string, Permission>(entryLimit(50_000));
   readonly #running = new SingleFlight<WebhookResponse>();
   readonly #permits = new Semaphore(maxConcurrent, maxWaiting);
   readonly #loginLimiter: LoginLimiter;

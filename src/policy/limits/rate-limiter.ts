@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { type Clock, CodedError } from "../../base/index.ts";
+import { type Clock, CodedError, entryLimit } from "../../base/index.ts";
 
 export interface RateOptions {
   /** The capacity of each key's token bucket. */
@@ -22,7 +22,7 @@ export class RateLimiter {
   readonly #options: RateOptions;
   readonly #deps: RateDeps;
   /** When the bucket of a key is full again. */
-  readonly #fullAtMs = new LRUCache<string, number>({ max: maxKeys });
+  readonly #fullAtMs = new LRUCache<string, number>(entryLimit(maxKeys));
 
   constructor(options: RateOptions, deps: RateDeps) {
     this.#options = options;

@@ -1,4 +1,5 @@
 import { LRUCache } from "lru-cache";
+import { entryLimit } from "../../base/index.ts";
 import type { Generation, Pack, PublishResult } from "../../storage/index.ts";
 
 const maxPacks = 300_000;
@@ -11,7 +12,7 @@ type RepositoryEpoch = Pick<Generation, "repoId" | "pruneEpoch">;
  */
 export class LinkedPacks {
   /** With `max`, the cache would allocate all its slots at once. */
-  readonly #known = new LRUCache<string, true>({ maxSize: maxPacks, sizeCalculation: () => 1 });
+  readonly #known = new LRUCache<string, true>(entryLimit(maxPacks));
 
   hasAll(epoch: RepositoryEpoch, packs: readonly Pack[]): boolean {
     return packs.every((pack) => this.#known.get(keyOf(epoch, pack)) === true);

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { LRUCache } from "lru-cache";
-import { CodedError, type RepositoryName } from "../../base/index.ts";
+import { CodedError, entryLimit, type RepositoryName } from "../../base/index.ts";
 import { findMisplacedScripts, PushHooks, type PushHooksDeps } from "../../hooks/index.ts";
 import type { QuarantineRegistry } from "../quarantine-registry.ts";
 import { DiskOutbox } from "./disk-outbox.ts";
@@ -24,7 +24,7 @@ export function standaloneHooks(deps: StandaloneHooksDeps): PushHooks {
       return undefined;
     }
   };
-  const warned = new LRUCache<string, true>({ max: 10_000 });
+  const warned = new LRUCache<string, true>(entryLimit(10_000));
   const hooksDirs = async (repository: RepositoryName) => {
     const { gitDir } = await find(repository);
     const files = warned.has(gitDir) ? [] : await findMisplacedScripts(join(gitDir, "hooks"));

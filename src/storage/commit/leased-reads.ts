@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { abortable, backoffMs, type Clock, CodedError, startDeadline } from "../../base/index.ts";
+import { abortable, backoffMs, type Clock, CodedError, entryLimit, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import { maxUnconfirmedMs, type Standing } from "../leases/grants.ts";
@@ -25,7 +25,7 @@ interface Misses {
 /** Decides when reads of a repository are frequent enough for a lease record. */
 class LeaseRecordPolicy {
   readonly #clock: Clock;
-  readonly #misses = new LRUCache<string, Misses>({ maxSize: 10_000, sizeCalculation: () => 1 });
+  readonly #misses = new LRUCache<string, Misses>(entryLimit(10_000));
 
   constructor(clock: Clock) {
     this.#clock = clock;

@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import type { Clock } from "../../base/index.ts";
+import { type Clock, entryLimit } from "../../base/index.ts";
 import type { Generation } from "../records/generation.ts";
 import { elapsedSince, type Instant, instantOf } from "./instant.ts";
 
@@ -29,7 +29,7 @@ export class Grants {
 
   constructor(maxRepositories: number, clock: Clock) {
     this.#clock = clock;
-    this.#entries = new LRUCache({ maxSize: maxRepositories, sizeCalculation: () => 1 });
+    this.#entries = new LRUCache(entryLimit(maxRepositories));
   }
 
   /** Starts to note the recalls of a repository. The result grants it, unless the entry was evicted since and may have missed one. */

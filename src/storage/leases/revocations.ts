@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { CodedError, SingleFlight, startDeadline } from "../../base/index.ts";
+import { CodedError, entryLimit, SingleFlight, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { type MonitorDeps, TaskTracker } from "../../tasks/index.ts";
 import type { Lease } from "../records/generation.ts";
@@ -18,7 +18,7 @@ const flagTimeoutMs = 30_000;
 /** Ends the leases of holders that do not confirm a recall. */
 export class Revocations {
   readonly #deps: RevocationsDeps;
-  readonly #ended = new LRUCache<string, true>({ maxSize: 10_000, sizeCalculation: () => 1 });
+  readonly #ended = new LRUCache<string, true>(entryLimit(10_000));
   /** A revocation outlives its callers, so that a client with a short deadline succeeds on a retry. */
   readonly #running = new SingleFlight<void>({ maxDetached: 10_000 });
   readonly #tasks: TaskTracker;

@@ -1,4 +1,5 @@
 import { LRUCache } from "lru-cache";
+import { entryLimit } from "../../base/index.ts";
 import { listAll, type StoreDeps } from "../../objectstore/index.ts";
 import { RecordChain } from "../records/record-chain.ts";
 import { type Ancestor, readInheritance, writeInheritance } from "./inheritance.ts";
@@ -33,7 +34,7 @@ type Incarnation = PoolIncarnation & { readonly ancestors?: readonly string[] };
  */
 export class LfsObjects {
   readonly #deps: StoreDeps;
-  readonly #ancestors = new LRUCache<string, readonly Ancestor[]>({ max: 10_000 });
+  readonly #ancestors = new LRUCache<string, readonly Ancestor[]>(entryLimit(10_000));
 
   constructor(deps: StoreDeps) {
     this.#deps = deps;

@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { type Clock, Coalescer, CodedError } from "../../base/index.ts";
+import { type Clock, Coalescer, CodedError, entryLimit } from "../../base/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import { damageError, ifDamaged } from "./damage-error.ts";
 import { newestRecordFormat } from "./formats.ts";
@@ -51,7 +51,7 @@ export class GenerationReader {
     this.#lookups = new Coalescer({ gathered: deps.gathered, maxRunning: maxConcurrentLookups });
     this.#store = deps.store;
     this.#clock = deps.clock;
-    this.#confirmedMs = new LRUCache({ max: options.knownGenerations });
+    this.#confirmedMs = new LRUCache(entryLimit(options.knownGenerations));
     this.#newestFormat = options.recordFormat ?? newestRecordFormat;
     this.#known = new LRUCache({
       max: options.knownGenerations,

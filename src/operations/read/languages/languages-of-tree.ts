@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { type ByteString, CodedError } from "../../../base/index.ts";
+import { type ByteString, CodedError, entryLimit } from "../../../base/index.ts";
 import { typeOfMode } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { Attributes } from "../attributes/attributes.ts";
@@ -29,7 +29,7 @@ interface CountedTree {
 /** Computes the language statistics of trees. It updates a repository's last result from the diff, and caches results by tree id. */
 export class TreeLanguages {
   readonly #byTree = new LRUCache<string, CountedTree>({ max: 2048 });
-  readonly #lastByRepository = new LRUCache<string, CountedTree>({ max: 10_000 });
+  readonly #lastByRepository = new LRUCache<string, CountedTree>(entryLimit(10_000));
 
   /**
    * The languages of the tree `treeOid`, the one with the most bytes first. `repository` is a cache key. Errors: those of

@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { CodedError, forEachInSlices } from "../../../base/index.ts";
+import { CodedError, entryLimit, forEachInSlices } from "../../../base/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { objectHeaders, parsePerson } from "../commits/object-headers.ts";
 import { readObjects } from "../read-objects.ts";
@@ -22,7 +22,7 @@ const maxPooledReads = 256;
 const maxHeaderBytes = 64 * 1024;
 
 /** Every page of a sorted list needs the dates of all its refs, and an object's date never changes. */
-const cachedDates = new LRUCache<string, number>({ max: 50_000 });
+const cachedDates = new LRUCache<string, number>(entryLimit(50_000));
 /** A longer list would evict all others. */
 const maxCachedPerList = 10_000;
 

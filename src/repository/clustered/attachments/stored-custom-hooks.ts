@@ -1,7 +1,15 @@
 import { rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { LRUCache } from "lru-cache";
-import { CodedError, errnoOf, type RepositoryName, randomHex, sharedAbortController, startDeadline } from "../../../base/index.ts";
+import {
+  CodedError,
+  entryLimit,
+  errnoOf,
+  type RepositoryName,
+  randomHex,
+  sharedAbortController,
+  startDeadline,
+} from "../../../base/index.ts";
 import type { PoolIncarnation } from "../../../storage/index.ts";
 import { type TaskDeps, TaskTracker } from "../../../tasks/index.ts";
 import { type CustomHooks, checkHookFiles, type HookFile } from "../../custom-hooks/custom-hooks.ts";
@@ -24,7 +32,7 @@ const warnEveryMs = 3_600_000;
 export class StoredCustomHooks implements CustomHooks, AsyncDisposable {
   readonly #deps: StoredCustomHooksDeps;
   /** When each repository was last checked for hooks that do not run. */
-  readonly #checkedAtMs = new LRUCache<string, number>({ max: 10_000 });
+  readonly #checkedAtMs = new LRUCache<string, number>(entryLimit(10_000));
   readonly #checks: TaskTracker;
   readonly #closing = sharedAbortController();
 

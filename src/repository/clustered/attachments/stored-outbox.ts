@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { type Clock, CodedError } from "../../../base/index.ts";
+import { type Clock, CodedError, entryLimit } from "../../../base/index.ts";
 import {
   type AppliedCommands,
   committedCommands,
@@ -41,7 +41,7 @@ const maxStoredBytes = 4 * maxNoticeBytes;
 export class StoredOutbox implements Outbox {
   readonly #deps: StoredOutboxDeps;
   /** The last generation up to which an entry was not committed. A busy repository has many, and each round checks again. */
-  readonly #checkedGenerations = new LRUCache<string, number>({ max: 10_000 });
+  readonly #checkedGenerations = new LRUCache<string, number>(entryLimit(10_000));
   /** The entries that records commit, by number and path. The entries of a dead node search the same records. */
   readonly #committed = new LRUCache<string, readonly CommittedEntry[]>({
     maxSize: 16 * 1024 ** 2,
