@@ -1,9 +1,10 @@
 // Joins the compiled command and the packages that it imports into dist/command. Node loads a few large files much faster than
-// thousands of small ones. The libraries in dist/src import the installed packages.
+// thousands of small ones. The libraries in dist/src import the installed packages. Also writes dist/precompiled.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { precompile, scriptFile } from "../cmd/gitaly/precompiled.js";
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const manifestOf = (dir) => JSON.parse(readFileSync(join(root, dir, "package.json"), "utf8"));
@@ -24,26 +25,45 @@ const requireInsteadOfImport = {
   },
 };
 
-const { metafile } = await build({
+const main = "dist/cmd/gitaly/main.js";
+const common = {
   absWorkingDir: root,
-  entryPoints: { main: "dist/cmd/gitaly/main.js", "process-main": "dist/src/server/processes/process-main.js" },
-  outdir: "dist/command",
   bundle: true,
-  splitting: true,
   minifyWhitespace: true,
   lineLimit: 140,
+  platform: "node",
+  // The named exports of a CommonJS package are lost in a dynamic import.
+  mainFields: ["module", "main"],
+};
+
+const { metafile } = await build({
+  ...common,
+  entryPoints: { main, "process-main": "dist/src/server/processes/process-main.js" },
+  outdir: "dist/command",
+  splitting: true,
   sourcemap: true,
   sourcesContent: false,
   metafile: true,
   format: "esm",
-  platform: "node",
-  // The named exports of a CommonJS package are lost in a dynamic import.
-  mainFields: ["module", "main"],
   external: optional,
   plugins: [requireInsteadOfImport],
   // CommonJS packages require Node's modules.
   banner: { js: 'import { createRequire as requireFrom } from "node:module"; const require = requireFrom(import.meta.url);' },
 });
+
+await build({
+  ...common,
+  entryPoints: [main],
+  outfile: scriptFile,
+  format: "cjs",
+  external: [...optional, ...withBinaries],
+  // A script that node:vm runs can import only with an experimental flag.
+  supported: { "dynamic-import": false },
+  define: { "import.meta.url": "importMetaUrl" },
+  banner: { js: '(function (require, importMetaUrl) { "use strict";' },
+  footer: { js: "})" },
+});
+precompile();
 
 const packages = new Set(Object.keys(metafile.inputs).flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []));
 const notices = [...packages].sort().map((dir) => {

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { createInterface } from "node:readline/promises";
-import { decodeTextFile, setHeapGrowth, systemClock, systemRandom } from "../../src/base/index.ts";
+import { decodeTextFile, setV8Flags, systemClock, systemRandom } from "../../src/base/index.ts";
 import { type CliIo, runCli } from "../../src/cli/index.ts";
 import { hasPassword, initialConfig, loadClientConfig, loadConfig, showConfig } from "../../src/config/index.ts";
 
@@ -29,7 +29,8 @@ process.stdout.on("error", () => {});
 process.stderr.on("error", () => {});
 // The node's modules load slowly, and most commands only talk to a node that runs already.
 const server = () => import("../../src/server/index.ts");
-const code = await runCli(process.argv.slice(2), io, {
+// A top-level await could not be compiled into dist/precompiled.
+const exited = runCli(process.argv.slice(2), io, {
   clock: systemClock,
   loadConfig,
   loadClientConfig,
@@ -39,7 +40,7 @@ const code = await runCli(process.argv.slice(2), io, {
   createServer: async (config) => {
     const { createServer } = await server();
     // Once a flag has changed, Node has to compile its built-in modules from source.
-    setHeapGrowth();
+    setV8Flags();
     const node = await createServer(config);
     // Without such a file, the signal ends the node as it ends most programs.
     if (config.audit.file !== undefined) process.on("SIGHUP", () => node.reopenLogs());
@@ -60,4 +61,4 @@ const code = await runCli(process.argv.slice(2), io, {
   },
   activateStore: async (url, signal) => (await server()).activateStore(url, signal),
 });
-process.stdout.write("", () => process.exit(code));
+void exited.then((code) => process.stdout.write("", () => process.exit(code)));

@@ -34,7 +34,6 @@ export { parseDuration, parseLifetime } from "./duration.ts";
 export { entryLimit } from "./entry-limit.ts";
 export { type Code, CodedError, errnoOf, type Fields, unwrapSuppressed } from "./errors.ts";
 export { isNotFound, makeDir, readFileIfExists, undefinedIfNotFound, writeFileAtomic } from "./files.ts";
-export { setHeapGrowth } from "./heap-growth.ts";
 export { sendHttpRequest } from "./http-request.ts";
 export { ipToBytes, networkOf, unmapIpv4Bytes, unmapIpv4Host } from "./ip-bytes.ts";
 export { type LongArray, outlineJson } from "./json-outline.ts";
@@ -78,3 +77,4 @@ export {
 export { pipeThrough, readMessages, readWholeBody, writeMessage } from "./streams.ts";
 export { decodeTextFile, normalizeText, readTextFile, withoutLineEnd } from "./text-file.ts";
 export { expandPath, type PathContext } from "./user-path.ts";
+export { setV8Flags } from "./v8-flags.ts";

@@ -11,7 +11,8 @@ export async function importPeer<T>(scheme: keyof typeof peersByScheme, load: ()
   try {
     return await load();
   } catch (error) {
-    if (errnoOf(error) !== "ERR_MODULE_NOT_FOUND") throw error;
+    // The precompiled command loads packages with `require`, whose error has the second code.
+    if (errnoOf(error) !== "ERR_MODULE_NOT_FOUND" && errnoOf(error) !== "MODULE_NOT_FOUND") throw error;
     const remedy = `run "npm install ${peersByScheme[scheme]}", with --global if gitaly is installed globally`;
     throw new CodedError("bad_config", `${scheme}:// needs a library that is not installed; ${remedy}`, { key: "object_storage.url" });
   }

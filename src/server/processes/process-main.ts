@@ -1,5 +1,5 @@
 // A child process of `gitaly serve --processes N`: runs one node for as long as the first process lives.
-import { CodedError, neverAborted, setHeapGrowth, systemClock } from "../../base/index.ts";
+import { CodedError, neverAborted, setV8Flags, systemClock } from "../../base/index.ts";
 import { forgetPort } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import { createServer } from "../create-server.ts";
@@ -11,7 +11,7 @@ const closeTimeoutMs = 2000;
 
 let server: Promise<GitalyServer> | undefined;
 
-setHeapGrowth();
+setV8Flags();
 process.on("message", (command: ProcessCommand) => {
   if (command.type === "drain") drain();
   else void run(command.config);
