@@ -3,9 +3,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { hugeFileCompliance } from "../compliance/huge-file.ts";
+import { nodeCommand } from "../support/cli/node-command.ts";
 import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 import { GitLfsUser, gitLfsMissing } from "../support/lfs/git-lfs.ts";
-import { gitaly, withoutDatabase } from "../support/server/gitaly-process.ts";
+import { withoutDatabase } from "../support/server/gitaly-process.ts";
 
 const cluster = new ScratchCluster(withoutDatabase);
 afterAll(async () => await cluster[Symbol.asyncDispose]());
@@ -17,7 +18,7 @@ test.skipIf(gitLfsMissing() !== undefined)(
   async () => {
     const node = cluster.nodes[0] ?? (await cluster.start("n1"));
     const repo = async (...args: string[]) => {
-      const { code, stdout, stderr } = await gitaly(["repo", ...args, "--addr", `http://${node.facts.grpc}`]);
+      const { code, stdout, stderr } = await nodeCommand(node.facts.grpc, ["repo", ...args]);
       if (code !== 0) throw new Error(`gitaly repo ${args.join(" ")} failed: ${stderr}`);
       return stdout;
     };

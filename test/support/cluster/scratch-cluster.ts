@@ -3,8 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { until } from "../base/until.ts";
+import { nodeCommandJson } from "../cli/node-command.ts";
 import { isReserved } from "../network/reserved-port.ts";
-import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly } from "../server/gitaly-process.ts";
+import { type GitalyProcess, type ReadyFacts, removeDataDirs, startGitaly } from "../server/gitaly-process.ts";
 
 export interface ClusterNode extends GitalyProcess {
   readonly facts: ReadyFacts;
@@ -52,10 +53,9 @@ export class ScratchCluster implements AsyncDisposable {
     this.nodes[i] = { ...process, facts: await process.ready() };
   }
 
-  async json<T>(node: ClusterNode, ...args: string[]): Promise<T> {
-    const { code, stdout, stderr } = await gitaly([...args, "--json", "--addr", `http://${node.facts.grpc}`], this);
-    if (code !== 0) throw new Error(`gitaly ${args.join(" ")} failed with ${code}: ${stderr}`);
-    return JSON.parse(stdout) as T;
+  /** Runs a command against `node`, in this process. */
+  json<T>(node: ClusterNode, ...args: string[]): Promise<T> {
+    return nodeCommandJson(node.facts.grpc, args, this.env);
   }
 
   /** Waits until each of `nodes` sees all of them as ready. Membership spreads in the background. */

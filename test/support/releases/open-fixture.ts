@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import pg from "pg";
 import { startEmbeddedPostgres } from "../../../src/catalog/embedded/embedded-postgres.ts";
+import { nodeCommandJson } from "../cli/node-command.ts";
 import { listenHttp } from "../http/stub-http.ts";
 import { reservePort } from "../network/reserved-port.ts";
 import { type GitalyProcess, type ReadyFacts, removeDataDirs, withoutDatabase } from "../server/gitaly-process.ts";
@@ -103,7 +104,7 @@ export class OpenedFixture implements Stage, AsyncDisposable {
 
   url = (path: string, password?: string): string => repositoryUrl((this.nodes[0] as ReadyFacts).http, path, password);
 
-  command = <T>(...args: string[]): Promise<T> => this.offline([...args, "--addr", `http://${(this.nodes[0] as ReadyFacts).grpc}`]);
+  command = <T>(...args: string[]): Promise<T> => nodeCommandJson((this.nodes[0] as ReadyFacts).grpc, args);
 
   /** Runs a command that needs no node. */
   offline<T>(args: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<T> {

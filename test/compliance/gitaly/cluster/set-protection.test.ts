@@ -3,13 +3,13 @@ import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
+import { nodeCommand } from "../../../support/cli/node-command.ts";
 import { git, runGit } from "../../../support/git/stock-git.ts";
 import { TempRepo } from "../../../support/git/temp-repo.ts";
 import { commitRequests, create } from "../../../support/grpc/file-changes.ts";
 import { GitalyCaller } from "../../../support/grpc/gitaly-scene.ts";
 import { jane as user } from "../../../support/grpc/operation-user.ts";
 import { ApiClient } from "../../../support/http/api-scene.ts";
-import { gitaly } from "../../../support/server/gitaly-process.ts";
 import { ServerFixture } from "../../../support/server/server-fixture.ts";
 
 const zero = "0".repeat(40);
@@ -71,7 +71,7 @@ describe.each(["cluster", "standalone"])("%s", (kind) => {
   test("the command protects, lists and unprotects, and git shows the reason", async () => {
     const { repository, push, tipOf } = await scene([]);
     const { relativePath } = repository;
-    const repo = (command: string, ...args: string[]) => gitaly(["repo", command, relativePath, ...args, "--addr", `http://${info.grpc}`]);
+    const repo = (command: string, ...args: string[]) => nodeCommand(info.grpc, ["repo", command, relativePath, ...args]);
     expect((await repo("set", "--protect", "main", "--protect", "release/*", "--protect", "größe")).stdout).toBe(
       `${relativePath} protects größe main release/*; no branch matches größe yet\n`,
     );
