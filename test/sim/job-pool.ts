@@ -15,10 +15,9 @@ export async function runJobs<Job extends object, Result>(
   await Promise.all(Array.from({ length: Math.min(workers, jobs.length) }, () => work(program, waiting, onResult)));
 }
 
-/** Under the test runner, a child needs the loader for TypeScript that this process has no use for. */
-const loader = process.execArgv.includes("tsx") ? [] : ["--import", "tsx"];
-
 async function work<Job extends object, Result>(program: URL, waiting: Job[], onResult: (result: Result) => void): Promise<void> {
+  // Under the test runner, a child needs the loader for TypeScript that this process has no use for.
+  const loader = program.pathname.endsWith(".ts") && !process.execArgv.includes("tsx") ? ["--import", "tsx"] : [];
   const child = fork(fileURLToPath(program), {
     execArgv: [...process.execArgv, ...loader, `--max-old-space-size=${heapMegabytes}`, "--max-semi-space-size=64"],
   });

@@ -1,18 +1,16 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { openObjectStore } from "../../../src/objectstore/index.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
-
-const program = fileURLToPath(new URL("../../support/storage/slot-writer.main.ts", import.meta.url));
+import { openBundler } from "../../support/project/program-bundler.ts";
 
 /** Starts a writer; resolves once it has filled its first slot. */
-async function startWriter(dir: string, acked: Map<number, number>): Promise<ChildProcess> {
-  const child = spawn(process.execPath, ["--import", "tsx", program, dir], { stdio: ["ignore", "pipe", "inherit"] });
+async function startWriter(program: string, dir: string, acked: Map<number, number>): Promise<ChildProcess> {
+  const child = spawn(process.execPath, [program, dir], { stdio: ["ignore", "pipe", "inherit"] });
   let rest = "";
   const first = new Promise<void>((resolve) =>
     child.stdout.on("data", (chunk: Buffer) => {
@@ -32,9 +30,11 @@ async function startWriter(dir: string, acked: Map<number, number>): Promise<Chi
 
 test("processes that race and are killed leave contiguous, complete slots, each acknowledged only to its writer", async () => {
   await using dir = await tempDir();
+  await using bundler = await openBundler(new URL("../../support/storage/slot-writer.main.ts", import.meta.url));
+  const program = await bundler.bundle();
   const acked = new Map<number, number>();
   for (let round = 0; round < 2; round++) {
-    const writers = await Promise.all([startWriter(dir.path, acked), startWriter(dir.path, acked), startWriter(dir.path, acked)]);
+    const writers = await Promise.all([1, 2, 3].map(() => startWriter(program, dir.path, acked)));
     const target = acked.size + 60;
     while (acked.size < target) await once(writers[0]?.stdout as NodeJS.ReadableStream, "data");
     for (const writer of writers) {

@@ -2,11 +2,11 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { packageRoot } from "../../../src/base/index.ts";
 import { simRandom } from "../base/sim-random.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import { processesMentioning } from "../git/git-fixture-processes.ts";
 import { TempRepo } from "../git/temp-repo.ts";
+import { openBundler } from "../project/program-bundler.ts";
 
 /** What became of the pushes that were interrupted. */
 export interface KillReport {
@@ -30,7 +30,8 @@ export async function runKillRounds({ rounds, seed }: { readonly rounds: number;
   const gitDir = join(dir.path, "storage", path);
   execFileSync("git", ["init", "-q", "--bare", gitDir]);
   const journalDir = join(dir.path, "storage", "+gitaly", "ref-updates");
-  await using node = new NodeProcess(dir.path);
+  await using bundler = await openBundler(new URL("../repository/standalone-node.main.ts", import.meta.url));
+  await using node = new NodeProcess(await bundler.bundle(), dir.path);
   await node.start();
   let spanMs = 300;
   // A push may end before its git child is found. Extra rounds make up for those misses.
@@ -107,16 +108,17 @@ async function killChild(dir: string, choice: number, pushing: Promise<unknown>)
 /** A node that can be killed and started again. */
 class NodeProcess implements AsyncDisposable {
   url = "";
+  readonly #program: string;
   readonly #dir: string;
   #process: ChildProcess | undefined;
 
-  constructor(dir: string) {
+  constructor(program: string, dir: string) {
+    this.#program = program;
     this.#dir = dir;
   }
 
   async start(): Promise<void> {
-    const main = join(packageRoot, "test/support/repository/standalone-node.main.ts");
-    this.#process = spawn(process.execPath, ["--import", "tsx", main, this.#dir], { stdio: ["ignore", "pipe", "inherit"] });
+    this.#process = spawn(process.execPath, [this.#program, this.#dir], { stdio: ["ignore", "pipe", "inherit"] });
     const [line] = (await once(this.#process.stdout as NonNullable<ChildProcess["stdout"]>, "data")) as [Buffer];
     this.url = line.toString().trim();
   }
