@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,25 +6,22 @@ import { afterAll, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { ReadObjectOptions } from "../../../src/git/index.ts";
 import { Attributes } from "../../../src/operations/read/index.ts";
+import { git, runGit } from "../../support/git/stock-git.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "attributes-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
-const env = { PATH: process.env["PATH"], GIT_CONFIG_GLOBAL: "/dev/null", GIT_CONFIG_NOSYSTEM: "1", HOME: dir };
-execFileSync("git", ["init", "-q", dir], { env });
+await git("init", "-q", dir);
 mkdirSync(join(dir, "d/e"), { recursive: true });
 
 const names = ["text", "diff", "binary", "m", "n", "x-y"];
 const paths = ["a", "a.txt", "b c", "d/a", "d/a.txt", "d/e/a.txt", "d/e/b c", "other/a"];
 
 /** What git says, as lists of path, attribute and value. */
-function withGit(): string[][] {
-  const input = paths.map((path) => `${path}\0`).join("");
-  const words = execFileSync("git", ["-C", dir, "check-attr", "--stdin", "-z", ...names], {
-    env,
-    input,
-    stdio: ["pipe", "pipe", "ignore"],
-  });
-  const parts = words.toString("latin1").split("\0");
+async function withGit(): Promise<string[][]> {
+  const input = Buffer.from(paths.map((path) => `${path}\0`).join(""));
+  const { code, stdout, stderr } = await runGit(["-C", dir, "check-attr", "--stdin", "-z", ...names], { input });
+  expect(code, stderr).toBe(0);
+  const parts = stdout.split("\0");
   return Array.from({ length: (parts.length - 1) / 3 }, (_, i) => parts.slice(i * 3, i * 3 + 3)).filter(
     ([, , value]) => value !== "unspecified",
   );
@@ -93,7 +89,7 @@ test("attributes are those that git finds, whatever the files say", async () => 
         const states = await attributes.of(path, neverAborted);
         for (const name of names) if (states.has(name)) found.push([path, name, states.get(name) as string]);
       }
-      expect(found).toEqual(withGit());
+      expect(found).toEqual(await withGit());
     }),
     { numRuns: 300 },
   );

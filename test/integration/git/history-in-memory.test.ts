@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { chmod, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -6,6 +5,7 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { type Git, PathKey } from "../../../src/git/index.ts";
 import { lastCommits } from "../../../src/operations/read/commits/last-commits.ts";
 import { countCommits, isAncestor, lastCommitOfPath, mergeBase } from "../../../src/operations/read/index.ts";
+import { runProgram } from "../../support/base/run-program.ts";
 import { simRandom } from "../../support/base/sim-random.ts";
 import { startGit } from "../../support/git/git-fixture-start.ts";
 import { plainVersion } from "../../support/git/plain-version.ts";
@@ -20,14 +20,11 @@ beforeAll(async () => {
 afterAll(() => git[Symbol.asyncDispose]());
 
 /** Stock git without a commit-graph. Its input and output are byte strings. */
-function stock(repo: TempRepo, args: readonly string[], input = ""): string {
-  const options = { input: Buffer.from(input, "latin1"), encoding: "latin1" } as const;
-  try {
-    return execFileSync("git", ["-C", repo.dir, "-c", "core.commitGraph=false", "--literal-pathspecs", ...args], options).trim();
-  } catch (error) {
-    if ((error as { status: number }).status === 1) return "";
-    throw error;
-  }
+async function stock(repo: TempRepo, args: readonly string[], input = ""): Promise<string> {
+  const options = { cwd: repo.dir, env: { PATH: process.env["PATH"] }, input: Buffer.from(input, "latin1") };
+  const { code, stdout, stderr } = await runProgram("git", ["-c", "core.commitGraph=false", "--literal-pathspecs", ...args], options);
+  if (code > 1) throw new Error(`git ${args.join(" ")} failed with ${code}: ${stderr}`);
+  return code === 1 ? "" : stdout.toString("latin1").trim();
 }
 
 const writeGraph = (repo: TempRepo, commits: readonly string[], ...flags: string[]) =>
@@ -39,11 +36,11 @@ const graphs: Record<string, (repo: TempRepo, commits: readonly string[]) => unk
   "a graph without filters": (repo, commits) => writeGraph(repo, commits),
   "a graph with filters": (repo, commits) => writeGraph(repo, commits, "--changed-paths"),
   "filters for some commits": (repo, commits) => writeGraph(repo, commits, "--changed-paths", "--max-new-filters=50"),
-  "a chain of graphs that lacks the newest commits": (repo, commits) => {
-    for (const end of [40, 80, 110]) writeGraph(repo, commits.slice(0, end), "--changed-paths", "--split=no-merge");
+  "a chain of graphs that lacks the newest commits": async (repo, commits) => {
+    for (const end of [40, 80, 110]) await writeGraph(repo, commits.slice(0, end), "--changed-paths", "--split=no-merge");
   },
   "damaged filters": async (repo, commits) => {
-    writeGraph(repo, commits, "--changed-paths");
+    await writeGraph(repo, commits, "--changed-paths");
     const bytes = await readFile(graphFile(repo));
     await chmod(graphFile(repo), 0o644);
     await writeFile(graphFile(repo), bytes.fill(0, bytes.length - 300, bytes.length - 40));
@@ -70,23 +67,23 @@ describe.each(Object.entries(graphs).map(([name, prepare], at) => ({ name, prepa
         ] as const) {
           const found = await lastCommits(version, { commitOid, directory, names }, neverAborted);
           const byGit = (name: string) => stock(repo, ["rev-list", "-1", "--stdin"], `${commitOid}\n--\n${join(directory, name)}\n`);
-          expect(names.map((name) => found.get(name) ?? "")).toEqual(names.map(byGit));
+          for (const name of names) expect(found.get(name) ?? "", name).toBe(await byGit(name));
         }
       }
       expect(version.work.commands).toEqual([]);
 
       for (let pair = 0; pair < 20; pair++) {
         const [older, newer] = [pick(), pick()];
-        const base = stock(repo, ["merge-base", older, newer]);
+        const base = await stock(repo, ["merge-base", older, newer]);
         expect((await mergeBase(version, [older, newer], neverAborted)) ?? "").toBe(base);
         expect(await isAncestor(version, { older, newer }, neverAborted)).toBe(base === older);
-        const history = (oid: string) => stock(repo, ["rev-list", oid]).split("\n");
-        const excluded = new Set(history(older));
-        const count = history(newer).filter((oid) => !excluded.has(oid)).length;
+        const history = async (oid: string) => (await stock(repo, ["rev-list", oid])).split("\n");
+        const excluded = new Set(await history(older));
+        const count = (await history(newer)).filter((oid) => !excluded.has(oid)).length;
         expect(await countCommits(version, new Set([newer, `^${older}`]), {}, neverAborted)).toBe(count);
         expect(await countCommits(version, new Set([older]), { maxCount: 50 }, neverAborted)).toBe(Math.min(excluded.size, 50));
         // Git only chooses among several bases.
-        const hasSeveral = stock(repo, ["merge-base", "--all", older, newer]).includes("\n");
+        const hasSeveral = (await stock(repo, ["merge-base", "--all", older, newer])).includes("\n");
         expect(version.work.commands.splice(0)).toEqual(hasSeveral ? ["merge-base"] : []);
       }
     }
@@ -94,23 +91,23 @@ describe.each(Object.entries(graphs).map(([name, prepare], at) => ({ name, prepa
 });
 
 /** A line of commits that change `busy`. Only the first adds `old`. */
-function importLine(repo: TempRepo, count: number): string {
+async function importLine(repo: TempRepo, count: number): Promise<string> {
   const commit = (at: number) =>
     `commit refs/heads/main\ncommitter C <c@example.com> ${1_700_000_000 + at} +0000\ndata 0\nM 644 inline ${at === 0 ? "old" : "busy"}\ndata <<E\n${at}\nE\n`;
-  stock(repo, ["fast-import", "--quiet"], Array.from({ length: count }, (_, at) => commit(at)).join(""));
-  return stock(repo, ["rev-parse", "main"]);
+  await stock(repo, ["fast-import", "--quiet"], Array.from({ length: count }, (_, at) => commit(at)).join(""));
+  return await stock(repo, ["rev-parse", "main"]);
 }
 
 test("filters clear nearly all commits without reading a tree; without a graph, git walks a long history", async () => {
   await using repo = await TempRepo.create();
-  const commitOid = importLine(repo, 2500);
-  const root = stock(repo, ["rev-list", "--max-parents=0", "main"]);
+  const commitOid = await importLine(repo, 2500);
+  const root = await stock(repo, ["rev-list", "--max-parents=0", "main"]);
   const version = plainVersion(git, repo);
   const find = () => lastCommitOfPath(version, { commitOid, path: "old", isLiteral: false }, neverAborted);
   expect([await find(), await isAncestor(version, { older: root, newer: commitOid }, neverAborted)]).toEqual([root, true]);
   expect(version.work.commands.splice(0)).toEqual(["rev-list", "merge-base"]);
 
-  writeGraph(repo, [commitOid], "--changed-paths");
+  await writeGraph(repo, [commitOid], "--changed-paths");
   expect(await find()).toBe(root);
   expect(version.work.commands).toEqual([]);
   expect(version.work.reads).toBeLessThan(10);
@@ -127,13 +124,12 @@ test("a wildcard is git's to match, unless the path is literal", async () => {
 test("git's filters contain each changed path, and few others", async () => {
   await using repo = await TempRepo.create();
   const commits = importTangledHistory(repo, 100, simRandom(7));
-  writeGraph(repo, commits, "--changed-paths");
+  await writeGraph(repo, commits, "--changed-paths");
   const graph = await plainVersion(git, repo).commitGraph({ tips: commits, maxNewer: 0 }, neverAborted);
   const tally = { changed: 0, unchanged: 0, falsePositives: 0 };
   for (const oid of commits) {
-    const changed = stock(repo, ["log", "-1", "--format=", "--name-only", "--no-renames", "-z", "--diff-merges=first-parent", oid]).split(
-      "\0",
-    );
+    const log = await stock(repo, ["log", "-1", "--format=", "--name-only", "--no-renames", "-z", "--diff-merges=first-parent", oid]);
+    const changed = log.split("\0");
     for (const path of tangledPaths.filter((each) => each !== "swap")) {
       const mayChange = graph?.mayChange(graph.positionOf(oid) as number, new PathKey(path));
       if (changed.includes(path)) expect(mayChange, path).toBe(true);
@@ -166,13 +162,13 @@ test("a pool's member uses the pool's layers, with or without one of its own", a
   await using pool = await TempRepo.create();
   await using member = await TempRepo.create();
   const base = await pool.commit("a", "1");
-  writeGraph(pool, [base], "--split");
+  await writeGraph(pool, [base], "--split");
   await writeFile(join(member.dir, ".git/objects/info/alternates"), `${join(pool.dir, ".git/objects")}\n`);
   await member.git("reset", "--quiet", "--hard", base);
   const stored = async (tip: string) => (await plainVersion(git, member).commitGraph({ tips: [tip], maxNewer: 0 }, neverAborted))?.size;
   const tip = await member.commit("a", "2");
   expect([await stored(base), await stored(tip)]).toEqual([1, undefined]);
-  writeGraph(member, [tip], "--split=no-merge");
+  await writeGraph(member, [tip], "--split=no-merge");
   expect(await stored(tip)).toBe(2);
 });
 

@@ -159,7 +159,7 @@ test("if another node moves the ref of one push meanwhile, the others are commit
     expect((await other.publish(request, neverAborted)).results).toMatchObject([{ status: "ok" }]);
   });
   expect(await push(scene, { refs: { "refs/heads/a": a } }, { refs: { "refs/heads/b": b } })).toEqual(["rejected", "ok"]);
-  await expect(scene.git("cat-file", "-e", a)).rejects.toThrow("Command failed");
+  await expect(scene.git("cat-file", "-e", a)).rejects.toThrow("failed with 1:");
   await expectSound(scene, base.n + 2);
 });
 

@@ -1,5 +1,4 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
+import { runProgram } from "../base/run-program.ts";
 
 /** The environment of a user without any configuration. */
 const cleanEnv: Record<string, string | undefined> = {
@@ -27,22 +26,8 @@ export async function runGit(
   args: readonly string[],
   options: { cwd?: string; env?: Record<string, string>; signal?: AbortSignal; input?: Uint8Array } = {},
 ): Promise<GitResult> {
-  const child = spawn("git", args, { cwd: options.cwd, env: { ...cleanEnv, ...options.env }, stdio: "pipe" });
-  // Git may exit before it reads; its status says why.
-  child.stdin.on("error", () => {}).end(options.input);
-  const stop = () => child.kill("SIGKILL");
-  options.signal?.addEventListener("abort", stop, { once: true });
-  let stdout = "";
-  let stderr = "";
-  child.stdout.on("data", (chunk) => {
-    stdout += chunk;
-  });
-  child.stderr.on("data", (chunk) => {
-    stderr += chunk;
-  });
-  const [code, signal] = (await once(child, "close")) as [number | null, NodeJS.Signals | null];
-  options.signal?.removeEventListener("abort", stop);
-  return { code: code ?? 128 + (signal === "SIGKILL" ? 9 : 0), stdout, stderr };
+  const { code, stdout, stderr } = await runProgram("git", args, { ...options, env: { ...cleanEnv, ...options.env } });
+  return { code, stdout: stdout.toString(), stderr: stderr.toString() };
 }
 
 /** Like `runGit`, but throws if git fails. Returns its output. */

@@ -1,7 +1,7 @@
-import { execFile } from "node:child_process";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { runProgram } from "../base/run-program.ts";
 
 const environment: NodeJS.ProcessEnv = {
   PATH: process.env["PATH"],
@@ -49,18 +49,15 @@ export class TempRepo implements AsyncDisposable {
 
   /** Runs stock git and returns its exit status and output, even if it fails. */
   async tryGit(...args: string[]): Promise<GitRun> {
-    return await new Promise((resolve) => {
-      execFile("git", args, { cwd: this.dir, env: environment, maxBuffer: 1 << 26, encoding: "latin1" }, (error, stdout, stderr) => {
-        resolve({ code: error ? (typeof error.code === "number" ? error.code : 255) : 0, stdout, stderr });
-      });
-    });
+    const { code, stdout, stderr } = await runProgram("git", args, { cwd: this.dir, env: environment });
+    return { code, stdout: stdout.toString("latin1"), stderr: stderr.toString("latin1") };
   }
 
   /** Writes a file, commits it and returns the commit's id. */
   async commit(name: string, content: string | Uint8Array, message = `Change ${name}`): Promise<string> {
     await writeFile(join(this.dir, name), content);
     await this.git("add", "--", name);
-    await this.git("commit", "-q", "-m", message);
+    await this.git("-c", "maintenance.auto=false", "commit", "-q", "-m", message);
     return await this.git("rev-parse", "HEAD");
   }
 

@@ -3,21 +3,21 @@
 import { existsSync } from "node:fs";
 import fc from "fast-check";
 import { afterAll } from "vitest";
-import { processorMs } from "../base/processor-time.ts";
+import { treeProcessorMs } from "../base/processor-time.ts";
 import { testSeed } from "./soak.ts";
 
 declare module "vitest" {
   interface TaskMeta {
-    /** The CPU time of a file's worker, and of the child processes that ended while the file ran. */
+    /** The CPU time of a file's worker, and of its descendants, while the file ran. */
     cpuSeconds?: number;
   }
 }
 
 fc.configureGlobal({ seed: testSeed() });
 
-const cpuSeconds = () => processorMs(process.pid) / 1000;
+const cpuSeconds = () => treeProcessorMs(process.pid) / 1000;
 
-if (existsSync("/proc/self/stat")) {
+if (existsSync(`/proc/self/task/${process.pid}/children`)) {
   const before = cpuSeconds();
   // biome-ignore lint/correctness/noEmptyPattern: vitest wants a pattern of fixtures here, and there are none.
   afterAll(({}, file) => {

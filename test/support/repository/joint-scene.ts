@@ -12,8 +12,10 @@ import { PushBatcher, type PushBatcherOptions } from "../../../src/repository/cl
 import { LinkedPacks } from "../../../src/repository/index.ts";
 import type { Origin } from "../../../src/repository/write/write-request.ts";
 import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
+import { runProgram } from "../base/run-program.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import { startGit } from "../git/git-fixture-start.ts";
+import { git as stockGit } from "../git/stock-git.ts";
 import { TempRepo } from "../git/temp-repo.ts";
 import { MemoryObjectStore, type MemoryObjectStoreOptions } from "../storage/memory-object-store.ts";
 import { provenStorage } from "../storage/scratch-storage.ts";
@@ -167,10 +169,12 @@ export class JointScene implements AsyncDisposable {
     await using lease = await this.#cache.acquire(path, neverAborted);
     const { objectDir } = await lease.snapshot(neverAborted);
     const gitDir = join(this.cacheDir, "..", "bare");
-    execFileSync("git", ["init", "-q", "--bare", `--object-format=${this.#format}`, gitDir]);
+    await stockGit("init", "-q", "--bare", `--object-format=${this.#format}`, gitDir);
     writeFileSync(join(gitDir, "packed-refs"), Buffer.concat([...lease.refs.packedRefs()]));
     const env = { PATH: process.env["PATH"], GIT_DIR: gitDir, GIT_OBJECT_DIRECTORY: objectDir };
-    return execFileSync("git", args, { env, encoding: "latin1", stdio: "pipe" });
+    const { code, stdout, stderr } = await runProgram("git", args, { env });
+    if (code !== 0) throw new Error(`git ${args.join(" ")} failed with ${code}: ${stderr}`);
+    return stdout.toString("latin1");
   }
 
   /** Throws if git finds fault with an object or a pack. */
@@ -179,9 +183,7 @@ export class JointScene implements AsyncDisposable {
     await using lease = await this.#cache.acquire(path, neverAborted);
     const packDir = join((await lease.snapshot(neverAborted)).objectDir, "pack");
     const indexes = readdirSync(packDir).filter((name) => name.endsWith(".idx"));
-    execFileSync("git", ["verify-pack", `--object-format=${this.#format}`, ...indexes.map((name) => join(packDir, name))], {
-      stdio: "pipe",
-    });
+    await stockGit("verify-pack", `--object-format=${this.#format}`, ...indexes.map((name) => join(packDir, name)));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
