@@ -13,7 +13,8 @@ import { Attachments } from "../../../src/repository/clustered/attachments/attac
 import { StoredOutbox } from "../../../src/repository/clustered/attachments/stored-outbox.ts";
 import type { HookFile } from "../../../src/repository/custom-hooks/custom-hooks.ts";
 import { readHookDirectory, writeHookDirectory } from "../../../src/repository/custom-hooks/hook-directory.ts";
-import { checkPackable } from "../../../src/repository/standalone/refs/packed-refs-file.ts";
+import { LayeredRefs } from "../../../src/repository/standalone/refs/layered-refs.ts";
+import { checkGrowth, checkPackable, parsePackedRefs } from "../../../src/repository/standalone/refs/packed-refs-file.ts";
 import { joinText } from "../../../src/storage/artifacts/table-merge.ts";
 import { type Generation, newestRecordFormat, RecordChain } from "../../../src/storage/index.ts";
 import { readInheritance, writeInheritance } from "../../../src/storage/lfs/inheritance.ts";
@@ -295,6 +296,18 @@ describe("what an earlier release wrote over a limit", () => {
     expect(
       await allLocks({ locks: new RecordChain(lfsLocksPrefix(app), { ...parts, store: scene.copies.target }) } as LfsStore),
     ).toHaveLength(4099);
+  });
+
+  test("standalone refs are read, moved and deleted, but not added to", async () => {
+    const [none, one, two] = ["0", "1", "2"].map((digit) => digit.repeat(40)) as [string, string, string];
+    const text = Buffer.alloc(maxRefTableBytes + 1000, "a");
+    text.write(`# pack-refs with: peeled \n${one} refs/heads/main\n${one} refs/heads/`);
+    const refs = new LayeredRefs(parsePackedRefs(text, "sha1").table, new Map(), undefined);
+    expect(refs.get("refs/heads/main")?.oid).toBe(one);
+    for (const newOid of [two, none]) await checkGrowth(refs, [{ ref: "refs/heads/main", oldOid: one, newOid }]);
+    await expect(checkGrowth(refs, [{ ref: "refs/heads/new", oldOid: none, newOid: one }])).rejects.toMatchObject({
+      code: "limit_exceeded",
+    });
   });
 
   test("an outbox entry is read, and its delivery recorded", async () => {

@@ -17,6 +17,11 @@ export class LayeredRefs implements RefView {
     this.#detachedHead = detachedHead === undefined ? undefined : { name: "HEAD", oid: detachedHead };
   }
 
+  /** The size of the packed refs as text. */
+  get packedBytes(): number {
+    return this.#packed.textBytes;
+  }
+
   get(name: ByteString): RefEntry | undefined {
     if (name === "HEAD") return this.#detachedHead;
     return this.#loose.has(name) ? this.#loose.get(name) : this.#packed.get(name);

@@ -1,16 +1,19 @@
 import { readFile } from "node:fs/promises";
 import { type ByteString, CodedError, forEachInSlices } from "../../../base/index.ts";
 import {
-  applyUpdates,
   checkTableSize,
   emptyRefTable,
   formatRef,
+  isZeroOid,
   type ObjectFormat,
   type PackedRefTable,
   parseRefTable,
+  type RefEntry,
+  type RefUpdate,
   type RefView,
 } from "../../../refs/index.ts";
 import { type FileScan, StampedFile, toPath } from "../file-stamp.ts";
+import { LayeredRefs } from "./layered-refs.ts";
 
 /** The header that current versions of git write. */
 const currentHeader = "# pack-refs with: peeled fully-peeled sorted \n";
@@ -56,23 +59,53 @@ export async function checkPackable(refs: Pick<RefView, "withPrefix">): Promise<
   checkTableSize(sizeBytes);
 }
 
+/**
+ * Call this before git makes `updates`. Refs that are over the limit already can still be moved and deleted. Loose refs do not count, since
+ * they are read one by one. Errors: `limit_exceeded`.
+ */
+export async function checkGrowth(refs: RefView, updates: readonly RefUpdate[]): Promise<void> {
+  let growthBytes = 0;
+  await forEachInSlices(updates, ({ ref: name, oldOid, newOid }) => {
+    if (!isZeroOid(newOid)) growthBytes += formatRef({ name, oid: newOid }).length;
+    if (!isZeroOid(oldOid)) growthBytes -= formatRef({ name, oid: oldOid }).length;
+  });
+  if (growthBytes > 0 && refs instanceof LayeredRefs) checkTableSize(refs.packedBytes + growthBytes);
+}
+
+/** The table of refs that git has stored, with the checks and the bound of a current `packed-refs`. Errors: `corrupt`. */
+export function storedRefTable(refs: readonly RefEntry[], format: ObjectFormat): PackedRefTable {
+  const sorted = refs.filter(({ oid }) => !isZeroOid(oid)).sort((a, b) => (a.name < b.name ? -1 : 1));
+  const text = Buffer.alloc(sorted.reduce((size, entry) => size + formatRef(entry).length, currentHeader.length));
+  let at = text.write(currentHeader, "latin1");
+  for (const entry of sorted) at += text.write(formatRef(entry), at, "latin1");
+  return parseRefTable(text, format, maxFileBytes);
+}
+
 /** Parses `packed-refs` of any version of git. Errors: `corrupt`. */
-function parsePackedRefs(bytes: Uint8Array, format: ObjectFormat): PackedRefs {
+export function parsePackedRefs(bytes: Uint8Array, format: ObjectFormat): PackedRefs {
   const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (text.length === 0 || text.toString("latin1", 0, currentHeader.length) === currentHeader) {
     return { table: parseRefTable(text, format, maxFileBytes), fullyPeeled: true };
   }
-  const updates: { ref: ByteString; oldOid: string; newOid: string; peeledOid?: string }[] = [];
+  const refs: { name: ByteString; oid: string; peeled?: string }[] = [];
   let traits = "";
-  for (const line of text.toString("latin1").split("\n")) {
-    const [, oid, ref] = /^([0-9a-f]+) (refs\/.+)$/.exec(line) ?? [];
-    const last = updates.at(-1);
-    if (oid !== undefined && ref !== undefined) updates.push({ ref, oldOid: "", newOid: oid });
-    else if (line.startsWith("^") && last) last.peeledOid = line.slice(1);
+  for (const line of linesOf(text)) {
+    const [, oid, name] = /^([0-9a-f]+) (refs\/.+)$/.exec(line) ?? [];
+    const last = refs.at(-1);
+    if (oid !== undefined && name !== undefined) refs.push({ name, oid });
+    else if (line.startsWith("^") && last) last.peeled = line.slice(1);
     else if (line.startsWith("#")) traits += line;
     else if (line !== "") throw new CodedError("corrupt", "packed-refs is damaged", { line: line.slice(0, 200) });
   }
-  // Apply the same strict checks as to a current file.
-  const table = parseRefTable(applyUpdates(emptyRefTable(format), updates, format).toPackedRefs(), format);
-  return { table, fullyPeeled: traits.includes(" fully-peeled ") };
+  return { table: storedRefTable(refs, format), fullyPeeled: traits.includes(" fully-peeled ") };
+}
+
+/** The whole text may be too long for a string. */
+function* linesOf(text: Buffer): Generator<ByteString> {
+  for (let start = 0; start < text.length; ) {
+    const found = text.indexOf(0x0a, start);
+    const end = found < 0 ? text.length : found;
+    yield text.toString("latin1", start, end);
+    start = end + 1;
+  }
 }

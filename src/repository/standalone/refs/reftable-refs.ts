@@ -1,8 +1,9 @@
 import { toByteString } from "../../../base/index.ts";
 import type { Git, VersionView } from "../../../git/index.ts";
-import { applyUpdates, emptyRefTable, type ObjectFormat, type PackedRefTable, parseRefTable } from "../../../refs/index.ts";
+import type { ObjectFormat, PackedRefTable } from "../../../refs/index.ts";
 import type { FileScan, FileStamp } from "../file-stamp.ts";
 import { LayeredRefs } from "./layered-refs.ts";
+import { storedRefTable } from "./packed-refs-file.ts";
 import type { RefStore, StoredRefs } from "./ref-store.ts";
 
 /** Refs in git's reftable format, which git lists once for each change. */
@@ -24,8 +25,7 @@ export class ReftableRefs implements RefStore {
     const known = this.#known;
     if (known && stamp?.isUnchangedSince(known.stamp)) return known.stored;
     const { head: namedByHead, detachedHead, refs, symbolicRefs } = await this.#git.listRefs(await objects.snapshot(signal), signal);
-    const updates = refs.map(({ name, oid, peeled }) => ({ ref: name, oldOid: "", newOid: oid, ...(peeled ? { peeledOid: peeled } : {}) }));
-    const table = parseRefTable(applyUpdates(emptyRefTable(this.#format), updates, this.#format).toPackedRefs(), this.#format);
+    const table = storedRefTable(refs, this.#format);
     const head = symbolicRefs.get(namedByHead) ?? namedByHead;
     const isUnchanged = known?.stored.namedByHead === namedByHead && isSame(known.stored, { symbolicRefs, table, detachedHead });
     const stored = isUnchanged ? known.stored : { head, namedByHead, symbolicRefs, refs: new ListedRefs(table, detachedHead) };

@@ -9,6 +9,7 @@ import { type Origin, originRules, type WriteRequest } from "../../write/write-r
 import { writeFailure } from "../disk-error.ts";
 import type { DiskRepository, DiskView } from "../disk-repository.ts";
 import type { KeyedMutex } from "../keyed-mutex.ts";
+import { checkGrowth } from "../refs/packed-refs-file.ts";
 import { writeHead } from "./head-file.ts";
 import { type PushPolicyDeps, policyRejections } from "./push-policy.ts";
 import { RefMove, type RefMoveDeps, type RefMoveTarget } from "./ref-move.ts";
@@ -106,6 +107,7 @@ export class StandaloneWrite extends PipelineWrite implements RepositoryWrite {
     const { repository, relativePath, journalDir } = this.#target;
     const first = await merge(view, push.commands, push.atomic);
     if (first.live.length === 0) return first.results;
+    await checkGrowth(view.refs, first.live);
     const { refStorage } = view.config;
     const target = { repository, relativePath, journalDir, refStorage, snapshot: await view.snapshot(signal) };
     const deletesHead = first.live.some(({ ref, newOid }) => ref === view.namedByHead && isZeroOid(newOid));
