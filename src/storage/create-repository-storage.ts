@@ -48,7 +48,7 @@ import {
   settingsChange,
 } from "./lifecycle/lifecycle.ts";
 import { removePastDamage } from "./lifecycle/remove-past-damage.ts";
-import { repeatRecord } from "./lifecycle/repeat-record.ts";
+import { changesRules, repeatRecord } from "./lifecycle/repeat-record.ts";
 import { type Restored, type RestoreRequest, restoreRepository } from "./lifecycle/restore.ts";
 import { previewRestore, type RestorePlan, type RestoreTarget } from "./lifecycle/restore-plan.ts";
 import type { StorePurge } from "./purge/store-purge.ts";
@@ -482,8 +482,8 @@ class StoreRepositoryStorage implements AsyncDisposable {
   /** For the protection and the placement, which must survive damage to one record. */
   #changeRules(path: string, change: SimpleChange, signal: AbortSignal): Promise<Generation> {
     return this.#write(path, signal, async (linked) => {
-      const { generation, written } = await changeRepository({ path, ...change }, this.#options, this.#deps, linked);
-      if (written) await this.#repeat(generation, linked);
+      const { generation } = await changeRepository({ path, ...change }, this.#options, this.#deps, linked);
+      if (changesRules(generation)) await this.#repeat(generation, linked);
       return generation;
     });
   }

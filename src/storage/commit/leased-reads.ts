@@ -138,7 +138,7 @@ export class LeasedReads {
   #noteMiss(generation: Generation): void {
     const { path } = generation;
     if (!this.#wouldHold(generation) || !this.#policy.noteMiss(path)) return;
-    this.#inBackground(path, (signal) => this.#writeLeaseRecord(path, signal));
+    this.#inBackground(path, (signal) => this.#extendLease(path, signal));
   }
 
   /** Whether a record that this node writes after `base` would name it. */
@@ -148,13 +148,10 @@ export class LeasedReads {
   }
 
   /** Makes one attempt. After a lost race, further misses decide again. */
-  async #writeLeaseRecord(path: string, signal: AbortSignal): Promise<void> {
+  async #extendLease(path: string, signal: AbortSignal): Promise<void> {
     const base = await this.lookUp(path, signal);
     if (!base || !this.#wouldHold(base) || !needsRecord(this.#deps.leases.standingOf(base))) return;
-    // The repository does not count as changed, so the record keeps the time of its base.
-    const transaction = { ...newTransaction({ kind: "lease", actor: "" }, this.#options, this.#deps), writtenAtMs: base.writtenAtMs };
-    const record = this.#deps.encode(successor(base, transaction, { sameAs: contentDigest(base) }));
-    adoptOutcome(await fillSlot(this.#deps, record, signal), record.generation, this.#deps);
+    await writeLeaseRecord(base, this.#options, this.#deps, signal);
   }
 
   #inBackground(path: string, task: (signal: AbortSignal) => Promise<unknown>): void {
@@ -171,6 +168,14 @@ export class LeasedReads {
     this.#busy.add(path);
     this.#tasks.spawn(run());
   }
+}
+
+/** Makes one attempt to write a record with the content of `base` after it. Errors: those of `adoptOutcome`. */
+export async function writeLeaseRecord(base: Generation, options: ChangeOptions, deps: ChangeDeps, signal: AbortSignal): Promise<void> {
+  // The repository does not count as changed, so the record keeps the time of its base.
+  const transaction = { ...newTransaction({ kind: "lease", actor: "" }, options, deps), writtenAtMs: base.writtenAtMs };
+  const record = deps.encode(successor(base, transaction, { sameAs: contentDigest(base) }));
+  adoptOutcome(await fillSlot(deps, record, signal), record.generation, deps);
 }
 
 function needsRecord(standing: Standing): boolean {

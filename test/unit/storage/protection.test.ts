@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
-import { neverAborted } from "../../../src/base/index.ts";
+import { expect, test, vi } from "vitest";
+import { CodedError, neverAborted } from "../../../src/base/index.ts";
+import { silentLogger } from "../../../src/observability/index.ts";
 import type { Generation, RepositoryStorage } from "../../../src/storage/index.ts";
 import { decodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { encodeRepositoryPath, slotKey } from "../../../src/storage/records/keys.ts";
@@ -147,4 +148,19 @@ test.each([false, true])("patterns that only a damaged record has are kept if th
   const cold = provenStorage(store);
   if (removes) await cold.remove(path, neverAborted);
   expect((await rulesAfterRestore(cold, base)).patterns).toEqual(["main", long]);
+});
+
+test("a failure to repeat a new protection is logged, and the same command then repeats it, once", async () => {
+  const { store, base } = await scene();
+  const repeatKey = slotKey(encodeRepositoryPath(path), base.n + 2);
+  const intercept = (op: string, key: string) => {
+    if (op === "create" && key === repeatKey) throw new CodedError("store_unavailable", "the store is down");
+    return undefined;
+  };
+  const warn = vi.fn();
+  await protect(provenStorage(new MemoryObjectStore({ intercept }, store.objects), {}, { logger: { ...silentLogger, warn } }), "main");
+  expect(warn.mock.calls).toMatchObject([[expect.stringContaining("only one record"), { relativePath: path }]]);
+  const storage = provenStorage(store);
+  for (let i = 0; i < 2; i++) await protect(storage, "main");
+  expect(await storage.newest(path, neverAborted)).toMatchObject({ n: base.n + 2, change: { kind: "lease" } });
 });
