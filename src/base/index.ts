@@ -48,7 +48,17 @@ export { decodeUrlPart, standardPostgresUrl } from "./postgres-url.ts";
 export { identifyProcess, isRunning, type ProcessIdentity } from "./process-identity.ts";
 export { quarantineHolder, quarantinePath } from "./quarantine-path.ts";
 export { type Random, randomHex, shuffle, systemRandom } from "./random.ts";
-export { parseRefArgument, refArgument, undoCommand } from "./ref-argument.ts";
+export {
+  type ChangedRef,
+  isLost,
+  isUncompared,
+  parseRefArgument,
+  previewNote,
+  refArgument,
+  type Undo,
+  uncomparedNote,
+  undoOf,
+} from "./ref-argument.ts";
 export { checkRelativePath } from "./relative-path.ts";
 export {
   checkRepositoryId,

@@ -19,30 +19,63 @@ export function parseRefArgument(text: string): ByteString {
   return toByteString(text).replace(/\\([0-3][0-7]{2})/g, (_, octal: string) => String.fromCharCode(Number.parseInt(octal, 8)));
 }
 
+/** A ref that a change created, moved or deleted. */
+export interface ChangedRef {
+  readonly name: ByteString;
+  readonly oldOid: string | undefined;
+  readonly newOid: string | undefined;
+  /** Undefined unless both objects were compared. */
+  readonly isForced: boolean | undefined;
+}
+
+/** Whether the ref was deleted or force-pushed. */
+export function isLost({ newOid, isForced }: ChangedRef): boolean {
+  return newOid === undefined || isForced === true;
+}
+
+/** Whether the ref moved, and it is unknown if by force. */
+export function isUncompared({ oldOid, newOid, isForced }: ChangedRef): boolean {
+  return oldOid !== undefined && newOid !== undefined && isForced === undefined;
+}
+
+/** Says how many of the refs may have been force-pushed without being marked. Undefined if none. */
+export function uncomparedNote(refs: readonly ChangedRef[]): string | undefined {
+  const count = refs.filter(isUncompared).length;
+  return count === 0 ? undefined : `${count} ${count === 1 ? "ref" : "refs"} could not be compared`;
+}
+
 /** What a change did that its undo needs to know. */
 interface Undoable {
   readonly kind: string;
-  /** The generation before it; 0 if there is none. */
+  /** The generation to restore; 0 if there is none. */
   readonly previous: number;
-  /** The refs that it deleted or force-pushed. */
-  readonly lost: readonly ByteString[];
-  /** Whether there may be more of them. */
+  readonly refs: readonly ChangedRef[];
+  /** Whether a ref that is not listed may have been moved or deleted. */
   readonly omitsLosses: boolean;
 }
+
+export interface Undo {
+  readonly command: string;
+  /** "partial" leaves out the refs that could not be compared. "preview" changes nothing. */
+  readonly extent: "complete" | "partial" | "preview";
+}
+
+/** Explains an undo that is only a preview. */
+export const previewNote = "too many refs to check; choose those to restore with --ref";
 
 /**
  * The shell command that undoes the deletions and force-pushes of a change. It leaves other refs alone, since a change may hold the pushes of
  * many users. If it cannot name them all, it only previews. Undefined if there is nothing to undo, or if the path is unprintable.
  */
-export function undoCommand(
-  path: string,
-  { kind, previous, lost, omitsLosses }: Undoable,
-  flags: readonly string[] = [],
-): string | undefined {
-  const isRemoval = kind === "remove" || kind === "expire";
-  if (previous === 0 || unprintable.test(path) || !(isRemoval || omitsLosses || lost.length > 0)) return undefined;
-  const scope = isRemoval ? [] : omitsLosses ? ["--dry-run"] : lost.map((ref) => `--ref ${shellQuote(refArgument(ref))}`);
-  const options = [`--generation ${previous}`, ...scope, ...flags];
-  const words = path.startsWith("-") ? [...options, "--", shellQuote(path)] : [shellQuote(path), ...options];
-  return `gitaly repo restore ${words.join(" ")}`;
+export function undoOf(path: string, { kind, previous, refs, omitsLosses }: Undoable, flags: readonly string[] = []): Undo | undefined {
+  if (previous === 0 || unprintable.test(path)) return undefined;
+  const undo = (extent: Undo["extent"], scope: readonly string[]) => {
+    const options = [`--generation ${previous}`, ...scope, ...flags];
+    const words = path.startsWith("-") ? [...options, "--", shellQuote(path)] : [shellQuote(path), ...options];
+    return { command: `gitaly repo restore ${words.join(" ")}`, extent };
+  };
+  if (kind === "remove" || kind === "expire") return undo("complete", []);
+  if (omitsLosses) return undo("preview", ["--dry-run"]);
+  const lost = refs.filter(isLost).map(({ name }) => `--ref ${shellQuote(refArgument(name))}`);
+  return lost.length === 0 ? undefined : undo(refs.some(isUncompared) ? "partial" : "complete", lost);
 }

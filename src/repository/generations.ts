@@ -24,7 +24,7 @@ export interface RepositoryChange {
   readonly refs: readonly MovedRef[] | undefined;
   /** Whether a ref that is not listed may have been moved or deleted. */
   readonly omitsLosses?: boolean | undefined;
-  /** The generation that has the old values of `refs`. Undefined if the repository begins with this change. */
+  /** The generation to restore for an undo. Undefined if the repository begins with this change, or if another may have its name now. */
   readonly previous?: number | undefined;
 }
 

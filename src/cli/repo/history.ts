@@ -1,4 +1,4 @@
-import { shellQuote, undoCommand } from "../../base/index.ts";
+import { type ChangedRef, isUncompared, previewNote, shellQuote, type Undo, uncomparedNote, undoOf } from "../../base/index.ts";
 import type { _gitaly_gossip_v1_ListGenerationsResponse_Change__Output as Change } from "../../proto/gen/gitaly_gossip/v1/ListGenerationsResponse.ts";
 import { defaultAddr } from "../addr-options.ts";
 import type { CliContext } from "../context.ts";
@@ -32,6 +32,7 @@ interface FormattedChange {
   readonly refs: readonly FormattedRef[] | null;
   /** The command that undoes its force-pushes and deletions. */
   readonly undo: string | null;
+  readonly undo_extent: Undo["extent"] | null;
 }
 
 /** Prints who changed a repository, what, when, and on which node; the newest change first. */
@@ -42,37 +43,63 @@ export async function runRepoHistory(path: string, options: HistoryOptions, cont
     options.from === undefined ? 0 : parsePositiveInteger("--from", options.from),
   ];
   const decode = await loadTextDecoders();
-  const changes = await withRepository(relativePath, options, context, async ({ client, repository, signal }) => {
-    const found: FormattedChange[] = [];
+  const listed = await withRepository(relativePath, options, context, async ({ client, repository, signal }) => {
+    const found: Change[] = [];
     for await (const page of client.cluster.listGenerations({ repository, limit, from, withMoves: true }, { signal })) {
-      found.push(...page.changes.map((change) => formatChange(relativePath, change, options, decode)));
+      found.push(...page.changes);
     }
     return found;
   });
+  const undoable = listed.map((change) => withUndo(relativePath, change, options));
+  const changes = undoable.map((change) => formatChange(change, decode));
   if (options.json) context.io.stdout(formatJson(changes));
   else {
     const rows = changes.map(({ generation, time, kind, actor, node, refs }) =>
       kind === "damaged" ? [generation, "", kind, "", "", "cannot be restored"] : [generation, time, kind, actor, node, describe(refs)],
     );
     context.io.stdout(formatTable(["GENERATION", "TIME", "CHANGE", "USER", "NODE", "REFS"], rows));
-    const undos = changes.flatMap(({ generation, undo }) => (undo === null ? [] : [`to undo ${generation}: ${undo}\n`]));
+    const undos = undoable.flatMap(undoLines);
     if (undos.length > 0) context.io.stdout(`\n${undos.join("")}`);
   }
   return 0;
 }
 
-function formatChange(path: string, change: Change, options: HistoryOptions, decode: TextDecoders): FormattedChange {
-  const { generation, writtenAtMs, kind, actor, node, collected, omitsLosses } = change;
+interface ChangeWithUndo extends Omit<Change, "refs"> {
+  readonly refs: readonly ChangedRef[];
+  readonly undo: Undo | undefined;
+}
+
+function withUndo(path: string, change: Change, options: HistoryOptions): ChangeWithUndo {
   const refs = change.refs.map(({ name, oldOid, newOid, move }) => ({
-    name: decode.name(name),
-    old: oldOid || null,
-    new: newOid || null,
-    forced: oldOid && newOid && move === "REF_MOVE_UNSPECIFIED" ? null : move === "REF_MOVE_FORCED",
+    name: name.toString("latin1"),
+    oldOid: oldOid || undefined,
+    newOid: newOid || undefined,
+    isForced: move === "REF_MOVE_UNSPECIFIED" ? undefined : move === "REF_MOVE_FORCED",
   }));
-  const lost = change.refs.filter(({ newOid, move }) => !newOid || move === "REF_MOVE_FORCED").map(({ name }) => name.toString("latin1"));
-  const undo = undoCommand(path, { kind, previous: Number(change.previousGeneration), lost, omitsLosses }, nodeFlags(options)) ?? null;
+  return { ...change, refs, undo: undoOf(path, { ...change, refs, previous: Number(change.previousGeneration) }, nodeFlags(options)) };
+}
+
+function undoLines({ generation, refs, undo }: ChangeWithUndo): string[] {
+  if (!undo) return [];
+  const labels = {
+    complete: `to undo ${generation}`,
+    partial: `to undo ${generation} in part (${uncomparedNote(refs)})`,
+    preview: `to preview an undo of ${generation} (${previewNote})`,
+  };
+  return [`${labels[undo.extent]}: ${undo.command}\n`];
+}
+
+function formatChange(change: ChangeWithUndo, decode: TextDecoders): FormattedChange {
+  const { generation, writtenAtMs, kind, actor, node, collected, undo } = change;
+  const refs = change.refs.map((ref) => ({
+    name: decode.name(Buffer.from(ref.name, "latin1")),
+    old: ref.oldOid ?? null,
+    new: ref.newOid ?? null,
+    forced: isUncompared(ref) ? null : ref.isForced === true,
+  }));
   const time = new Date(Number(writtenAtMs)).toISOString();
-  return { generation: Number(generation), time, kind, actor, node, refs: collected ? null : refs, undo };
+  const undoFields = { undo: undo?.command ?? null, undo_extent: undo?.extent ?? null };
+  return { generation: Number(generation), time, kind, actor, node, refs: collected ? null : refs, ...undoFields };
 }
 
 /** So that a copied command reaches the same cluster. */

@@ -19,7 +19,7 @@ export { isAncestor, mergeBase } from "./commits/merge-base.ts";
 export { type ObjectHeaders, objectHeaders, type Person, parsePerson } from "./commits/object-headers.ts";
 export { parseTrailers } from "./commits/parse-trailers.ts";
 export { type RevisionBatches, readCommits } from "./commits/read-commits.ts";
-export { type Move, moveOf } from "./commits/ref-move.ts";
+export { type Move, MoveComparer, type RefMove } from "./commits/ref-move.ts";
 export { splitSignature } from "./commits/signature.ts";
 export { countCommits, countDiverging, logCommits, type WalkedCommit, walkCommits, walkWithParents } from "./commits/walk-commits.ts";
 export { type BlobDiff, blobDiffs } from "./diffs/blob-diffs.ts";

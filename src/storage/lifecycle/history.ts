@@ -17,7 +17,10 @@ export interface HistoryEntry {
   readonly changes: readonly RefChange[] | undefined;
   /** Whether a ref that is not listed may have been moved or deleted. Default false. */
   readonly omitsLosses?: boolean;
-  /** The generation that `changes` start from. Undefined if the repository begins here. */
+  /**
+   * The generation to restore for an undo. Undefined if the repository begins here, or unless the path's newest record belongs to it: a
+   * restore would then overwrite another repository.
+   */
   readonly previous?: number | undefined;
 }
 
@@ -38,6 +41,8 @@ export interface HistoryRequest {
   readonly limit: number;
   /** Whether to leave out the records that change only the holders of read leases. Default false. */
   readonly skipsLeaseRecords?: boolean;
+  /** Whether to read no refs, so that an entry has only its generation. Default false. */
+  readonly skipsRefs?: boolean;
 }
 
 /** Reads generations of a path, newest first. Errors: `corrupt` if one of them is damaged or lost. */
@@ -56,7 +61,7 @@ export async function readHistory(
 /** Like `readHistory`, but lists damaged and lost generations. The changes of the next one are relative to the last readable one. */
 export async function readHistoryPastDamage(
   path: string,
-  { from = Number.MAX_SAFE_INTEGER, limit, skipsLeaseRecords = false }: HistoryRequest,
+  { from = Number.MAX_SAFE_INTEGER, limit, skipsLeaseRecords = false, skipsRefs = false }: HistoryRequest,
   deps: HistoryDeps,
   signal: AbortSignal,
 ): Promise<readonly (HistoryEntry | UnreadableEntry)[]> {
@@ -71,19 +76,26 @@ export async function readHistoryPastDamage(
     if (generation?.n === n) {
       const before = await readableUpTo(path, n - 1, deps, signal);
       const isSkipped = skipsLeaseRecords && generation.sameAs !== undefined;
-      if (!isSkipped) entries.push(await entryOf(before?.repoId === generation.repoId ? before : undefined, generation, refTables, signal));
+      if (!isSkipped) {
+        const base = before?.repoId === generation.repoId ? before : undefined;
+        const isCurrent = newest !== "damaged" && newest.repoId === generation.repoId;
+        const previous = isCurrent && base?.state === "live" ? base.n : undefined;
+        const refs = skipsRefs ? undefined : await changedRefs(base, generation, refTables, signal);
+        entries.push(refs ? { generation, ...refs, previous } : { generation, changes: undefined });
+      }
       generation = before;
     } else entries.push({ unreadable: n });
   }
   return entries;
 }
 
-async function entryOf(
+/** Undefined if the refs of either generation were collected or are damaged. */
+async function changedRefs(
   before: Generation | undefined,
   generation: Generation,
   refTables: RefTables,
   signal: AbortSignal,
-): Promise<HistoryEntry> {
+): Promise<Pick<HistoryEntry, "changes" | "omitsLosses"> | undefined> {
   try {
     using refs = await refTables.hold(generation, signal);
     using old = before && (await refTables.hold(before, signal));
@@ -93,14 +105,9 @@ async function entryOf(
     const ranked = all.toSorted((a, b) => rank(a) - rank(b));
     const listed = new Set(ranked.slice(0, maxChanges));
     const omitsLosses = all.length === maxComparedChanges || ranked[maxChanges]?.before !== undefined;
-    return {
-      generation,
-      changes: all.filter((change) => listed.has(change)),
-      omitsLosses,
-      previous: before?.state === "live" ? before.n : undefined,
-    };
+    return { changes: all.filter((change) => listed.has(change)), omitsLosses };
   } catch (error) {
-    if (CodedError.is(error, "artifact_missing") || CodedError.is(error, "corrupt")) return { generation, changes: undefined };
+    if (CodedError.is(error, "artifact_missing") || CodedError.is(error, "corrupt")) return undefined;
     throw error;
   }
 }

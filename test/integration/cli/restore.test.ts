@@ -71,6 +71,23 @@ test("the history and the changes page mark a force-push, and their command undo
   expect(await refs()).toEqual([`${second} later`, `${second} main`, `${first} v1`]);
 });
 
+test("a page compares a limited number of refs and says so, and the next view goes on from there", async () => {
+  const { path, push } = await scene();
+  const commit = async (message: string) => (await work.git("commit-tree", "-m", message, `${first}^{tree}`)).trim();
+  const tips: string[] = [];
+  for (let i = 0; i < 11; i++) tips.push(await commit(`tip ${i}`));
+  // 110 different pairs of commits.
+  const pairs = tips.flatMap((from) => tips.filter((to) => to !== from).map((to) => [from, to]));
+  const refspecs = (side: number) => pairs.map((pair, at) => `+${pair[side]}:refs/heads/b${at}`);
+  await push(...refspecs(0));
+  await push(...refspecs(1).slice(0, 50), ":later");
+  await push(...refspecs(1).slice(50));
+  const view = async () =>
+    (await (await fetch(`${node.url}/${path}/-/changes`)).text()).match(/\d\d refs could not be compared|>Undo in part/g);
+  expect(await view()).toEqual(["10 refs could not be compared", ">Undo in part"]);
+  expect(await view()).toBeNull();
+});
+
 test("a deletion can be undone whatever the ref's name", async () => {
   const { push, refs, history } = await scene();
   const names = ["$(false)';x", "rtl\u202e", "café"].map((name) => `refs/heads/${name}`);

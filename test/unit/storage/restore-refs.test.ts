@@ -150,3 +150,15 @@ test("the history lists a move among many creations, and says when it omits a de
   expect([creations?.changes?.at(-1)?.name, creations?.omitsLosses, creations?.previous]).toEqual([head("main"), false, 2]);
   expect([deletions?.changes?.length, deletions?.omitsLosses]).toEqual([100, true]);
 });
+
+test("the history has nothing to restore for a repository that another has replaced, and reads no refs unless asked", async () => {
+  const { storage } = await scene(["main 0 1"], ["main 1 2"]);
+  const previous = async (from = 99) => (await storage.history(path, { from, limit: 9 }, neverAborted)).map((entry) => entry.previous);
+  await storage.remove(path, neverAborted);
+  expect(await previous()).toEqual([3, 2, 1, undefined]);
+  await push(storage, await storage.create(path, { objectFormat: "sha1", head: head("main") }, neverAborted), ["main 0 3"]);
+  expect(await previous()).toEqual([5, ...Array(5).fill(undefined)]);
+  expect(await previous(4)).toEqual(Array(4).fill(undefined));
+  const [record] = await storage.history(path, { limit: 1, skipsRefs: true }, neverAborted);
+  expect([record?.generation.n, record?.changes]).toEqual([6, undefined]);
+});

@@ -1,5 +1,5 @@
-import { type Deadline, type RepositoryName, startDeadline } from "../../../base/index.ts";
-import { type Move, moveOf } from "../../../operations/read/index.ts";
+import type { RepositoryName } from "../../../base/index.ts";
+import { MoveComparer, type RefMove } from "../../../operations/read/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -11,13 +11,11 @@ const timeoutMs = 10_000;
 
 const messages = { "fast-forward": "REF_MOVE_FAST_FORWARD", forced: "REF_MOVE_FORCED", unknown: "REF_MOVE_UNSPECIFIED" } as const;
 
-type Ref = Parameters<typeof moveOf>[1];
-
-/** Tells force-pushes from fast-forwards for one call. It never fails, since operators need that call most for a damaged repository. */
+/** Compares the moves of one call, each in a version that has its objects. It never fails. */
 export class MoveChecks implements AsyncDisposable {
   readonly #name: RepositoryName;
   readonly #deps: MoveChecksDeps;
-  readonly #deadline: Deadline;
+  readonly #comparer: MoveComparer;
   /** The newest version, and the earlier one that was opened last. */
   #newest: Promise<RepositoryVersion | undefined> | undefined;
   #earlier: { readonly generation: number; readonly version: RepositoryVersion | undefined } | undefined;
@@ -25,37 +23,23 @@ export class MoveChecks implements AsyncDisposable {
   constructor(name: RepositoryName, deps: MoveChecksDeps, signal: AbortSignal) {
     this.#name = name;
     this.#deps = deps;
-    this.#deadline = startDeadline(deps.clock, timeoutMs, signal);
+    this.#comparer = new MoveComparer({ relativePath: name.relativePath, timeoutMs }, deps, signal);
   }
 
   /** `generation` has both objects. It is opened only if the repository was pruned or removed since. Call this for one ref at a time. */
-  async check(ref: Ref, generation?: number): Promise<(typeof messages)[keyof typeof messages]> {
-    this.#newest ??= this.#attempt((signal) => this.#deps.repositories().open(this.#name, signal));
-    const move = (await this.#moveIn(await this.#newest, ref)) ?? (await this.#moveIn(this.#earlier?.version, ref));
+  async check(ref: RefMove, generation?: number): Promise<(typeof messages)[keyof typeof messages]> {
+    this.#newest ??= this.#comparer.attempt((signal) => this.#deps.repositories().open(this.#name, signal));
+    const move = (await this.#comparer.moveIn(await this.#newest, ref)) ?? (await this.#comparer.moveIn(this.#earlier?.version, ref));
     if (move || generation === undefined || generation === this.#earlier?.generation) return messages[move ?? "unknown"];
     await this.#earlier?.version?.[Symbol.asyncDispose]();
-    const version = await this.#attempt((signal) => generationsOf(this.#deps).open(this.#name, generation, signal));
+    const version = await this.#comparer.attempt((signal) => generationsOf(this.#deps).open(this.#name, generation, signal));
     this.#earlier = { generation, version };
-    return messages[(await this.#moveIn(version, ref)) ?? "unknown"];
+    return messages[(await this.#comparer.moveIn(version, ref)) ?? "unknown"];
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#deadline[Symbol.dispose]();
+    this.#comparer[Symbol.dispose]();
     await (await this.#newest)?.[Symbol.asyncDispose]();
     await this.#earlier?.version?.[Symbol.asyncDispose]();
-  }
-
-  async #moveIn(version: RepositoryVersion | undefined, ref: Ref): Promise<Move | undefined> {
-    return version && (await this.#attempt((signal) => moveOf(version, ref, signal)));
-  }
-
-  async #attempt<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
-    const { signal } = this.#deadline;
-    try {
-      return signal.aborted ? undefined : await work(signal);
-    } catch (error) {
-      this.#deps.logger.debug("the old and new value of a ref could not be compared", { relativePath: this.#name.relativePath, error });
-      return undefined;
-    }
   }
 }

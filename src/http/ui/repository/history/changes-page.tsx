@@ -1,6 +1,7 @@
 import type { Child } from "hono/jsx";
-import { startDeadline, undoCommand } from "../../../../base/index.ts";
-import { decodeText, moveOf } from "../../../../operations/read/index.ts";
+import { LRUCache } from "lru-cache";
+import { type ChangedRef, isLost, previewNote, uncomparedNote, undoOf } from "../../../../base/index.ts";
+import { decodeText, type Move, MoveComparer } from "../../../../operations/read/index.ts";
 import { openForRead, type RepositoryChange, type RepositoryVersion } from "../../../../repository/index.ts";
 import type { WebRequest, WebResponse } from "../../../site/index.ts";
 import { Command } from "../../layout/command.tsx";
@@ -15,10 +16,15 @@ import { repositoryOf } from "../repository-view.ts";
 
 const pageSize = 50;
 const maxRefs = 10;
-/** For finding the force-pushes of one page. */
-const moveChecksTimeoutMs = 5000;
+/** For finding the force-pushes of one page. Any reader can request it, and a comparison may start git. */
+const comparisonLimits = { timeoutMs: 5000, maxComparisons: 100 };
+const knownMoves = new LRUCache<string, Move>({ maxSize: 20_000, sizeCalculation: () => 1 });
 
-type MovedRef = NonNullable<RepositoryChange["refs"]>[number];
+const undoLabels = { complete: "Undo", partial: "Undo in part", preview: "Preview an undo" };
+
+interface ComparedChange extends RepositoryChange {
+  readonly refs: readonly ChangedRef[] | undefined;
+}
 
 /** Who changed the repository and when, the newest change first. */
 export async function changesPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebResponse> {
@@ -44,19 +50,23 @@ export async function changesPage(request: WebRequest, _rest: string, deps: Page
   const end = ofName.findIndex(({ repoId }) => repoId !== undefined && repoId !== version.repoId);
   const changes = end < 0 ? ofName : ofName.slice(0, end);
   const next = changes[pageSize];
-  const isLinked = (ref: MovedRef) => hasPages(version, ref, request.signal);
-  using deadline = startDeadline(clock, moveChecksTimeoutMs, request.signal);
-  const { forced, isComplete } = await forcedRefs(version, changes.slice(0, pageSize), deadline.signal);
+  const isLinked = (ref: ChangedRef) => hasPages(version, ref, request.signal);
+  using comparer = new MoveComparer(
+    { ...comparisonLimits, relativePath: repository.relativePath, cache: knownMoves },
+    deps,
+    request.signal,
+  );
+  const rows: ComparedChange[] = [];
+  for (const change of changes.slice(0, pageSize)) rows.push(await compared(change, version, comparer));
   return await documentResponse(
     { title, repository },
     <RepositoryFrame repository={repository} tab="Changes">
       <Title />
-      {!isComplete && <p class="quiet">Some commits could not be compared, so not every force-push may be marked.</p>}
       <table class="list">
         <TableHead columns={["Generation", "What", "Who", "When", "Branches and tags"]} />
         <tbody>
-          {changes.slice(0, pageSize).map((change) => (
-            <ChangeRow repository={repository} isLinked={isLinked} forced={forced} change={change} nowMs={clock.now()} />
+          {rows.map((change) => (
+            <ChangeRow repository={repository} isLinked={isLinked} change={change} nowMs={clock.now()} />
           ))}
         </tbody>
       </table>
@@ -71,22 +81,13 @@ export async function changesPage(request: WebRequest, _rest: string, deps: Page
   );
 }
 
-/** A timeout, a pruned commit or a history that git cannot walk leaves the result incomplete. */
-async function forcedRefs(
-  version: RepositoryVersion,
-  changes: readonly RepositoryChange[],
-  signal: AbortSignal,
-): Promise<{ readonly forced: ReadonlySet<MovedRef>; readonly isComplete: boolean }> {
-  const forced = new Set<MovedRef>();
-  let isComplete = true;
-  for (const ref of changes.flatMap(({ refs }) => refs ?? [])) {
-    const { name, oldOid, newOid } = ref;
-    if (!oldOid || !newOid) continue;
-    const move = signal.aborted ? undefined : await moveOf(version, { name, oldOid, newOid }, signal).catch(() => undefined);
-    if (move === "forced") forced.add(ref);
-    isComplete &&= move !== undefined;
+async function compared(change: RepositoryChange, version: RepositoryVersion, comparer: MoveComparer): Promise<ComparedChange> {
+  const refs: ChangedRef[] = [];
+  for (const { name, oldOid, newOid } of change.refs ?? []) {
+    const move = oldOid && newOid ? await comparer.moveIn(version, { name, oldOid, newOid }) : undefined;
+    refs.push({ name, oldOid, newOid, isForced: move && move === "forced" });
   }
-  return { forced, isComplete };
+  return { ...change, refs: change.refs && refs };
 }
 
 function Title(): Child {
@@ -99,18 +100,18 @@ function Title(): Child {
 
 interface ChangeRowProps {
   readonly repository: LinkedRepository;
-  readonly isLinked: (ref: MovedRef) => Promise<boolean>;
-  readonly forced: ReadonlySet<MovedRef>;
-  readonly change: RepositoryChange;
+  readonly isLinked: (ref: ChangedRef) => Promise<boolean>;
+  readonly change: ComparedChange;
   readonly nowMs: number;
 }
 
-async function ChangeRow({ repository, isLinked, forced, change, nowMs }: ChangeRowProps): Promise<Child> {
+async function ChangeRow({ repository, isLinked, change, nowMs }: ChangeRowProps): Promise<Child> {
   const { generation, kind, actor, node, writtenAtMs, refs, previous = 0, omitsLosses = false } = change;
-  const lost = (refs ?? []).filter((ref) => ref.newOid === undefined || forced.has(ref));
-  const shown = [...new Set([...lost, ...(refs ?? [])])].slice(0, maxRefs);
+  const listed = refs ?? [];
+  const shown = [...new Set([...listed.filter(isLost), ...listed])].slice(0, maxRefs);
   const linked = await Promise.all(shown.map(isLinked));
-  const undo = undoCommand(repository.relativePath, { kind, previous, lost: lost.map(({ name }) => name), omitsLosses });
+  const undo = undoOf(repository.relativePath, { kind, previous, refs: listed, omitsLosses });
+  const note = undo?.extent === "preview" ? previewNote : uncomparedNote(listed);
   return (
     <tr>
       <td>{generation}</td>
@@ -127,7 +128,7 @@ async function ChangeRow({ repository, isLinked, forced, change, nowMs }: Change
             {shown.map((ref, at) => (
               <li>
                 <RefChange repository={repository} moved={ref} isLinked={linked[at] === true} />
-                {forced.has(ref) && <strong> force-pushed</strong>}
+                {ref.isForced && <strong> force-pushed</strong>}
               </li>
             ))}
             {refs.length > maxRefs && <li class="quiet">and more</li>}
@@ -135,21 +136,22 @@ async function ChangeRow({ repository, isLinked, forced, change, nowMs }: Change
         ) : (
           <span class="quiet">no longer retained</span>
         )}
-        {undo && <Command label={omitsLosses ? "Preview an undo" : "Undo"} text={undo} />}
+        {note && <p class="quiet">{note}</p>}
+        {undo && <Command label={undoLabels[undo.extent]} text={undo.command} />}
       </td>
     </tr>
   );
 }
 
 /** Whether both ids of a ref update lead to commits. They may name other objects, or have been pruned since. */
-async function hasPages(version: RepositoryVersion, { oldOid, newOid }: MovedRef, signal: AbortSignal): Promise<boolean> {
+async function hasPages(version: RepositoryVersion, { oldOid, newOid }: ChangedRef, signal: AbortSignal): Promise<boolean> {
   const oids = [oldOid, newOid].filter((oid) => oid !== undefined);
   return (await Promise.all(oids.map((oid) => version.describeObject(oid, { as: "commit" }, signal)))).every(Boolean);
 }
 
 interface RefChangeProps {
   readonly repository: LinkedRepository;
-  readonly moved: MovedRef;
+  readonly moved: ChangedRef;
   readonly isLinked: boolean;
 }
 
