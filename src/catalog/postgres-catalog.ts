@@ -39,7 +39,7 @@ export interface CatalogOptions {
    * ms.
    */
   readonly healthIntervalMs: number;
-  /** `find` and `list` wait this long for a database that is still starting. Default 20000 ms. */
+  /** `list` waits this long for a database that is still starting. Default 20000 ms. */
   readonly startWaitMs: number;
   /** Time limit of a read. Default 2500 ms. */
   readonly readTimeoutMs: number;
@@ -164,7 +164,6 @@ class PostgresCatalog implements Catalog {
 
   async find(path: string, signal: AbortSignal, caller: CatalogCaller = {}): Promise<CatalogEntry | undefined> {
     const work = (signal: AbortSignal) => selectByPath(this.#balancer, path, optionsOf(caller, signal));
-    await this.#whenStarted(signal);
     return await this.#read(pathKey(path), caller, work, signal);
   }
 

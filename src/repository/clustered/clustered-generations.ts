@@ -42,6 +42,8 @@ export interface ClusteredGenerationsDeps extends PurgeDeps, CheckRepositoryDeps
   readonly attachments: RestoreFromBackupDeps["attachments"];
   /** Called after each change, to update the catalog. */
   readonly onChanged: (generation: Generation) => void;
+  /** Called with the newest generation after a repair, to correct the catalog. */
+  readonly onRepaired: (generation: Generation) => void;
 }
 
 /** The earlier generations of the repositories in the object store. */
@@ -112,7 +114,7 @@ export class ClusteredGenerations implements Generations {
     const result = await checkRepository(relativePath, { content: request.content, repair: request.repair, backup }, this.#deps, signal);
     // A record that was copied back leaves no other trace. The check has reported one that is still unreadable.
     const newest = request.repair ? await this.#deps.storage.newest(relativePath, signal).catch(() => undefined) : undefined;
-    if (newest) this.#deps.onChanged(newest);
+    if (newest) this.#deps.onRepaired(newest);
     return result;
   }
 
@@ -122,7 +124,7 @@ export class ClusteredGenerations implements Generations {
 
   async collect({ relativePath }: RepositoryName, options: { readonly atOnce: boolean }, signal: AbortSignal): Promise<GarbageResult> {
     const { storage } = this.#deps;
-    const [newest] = await storage.history(relativePath, { limit: 1 }, signal);
+    const [newest] = await storage.history(relativePath, { limit: 1, skipsRefs: true }, signal);
     if (!newest) throw notFound(relativePath);
     if (options.atOnce && newest.generation.state === "live") await this.#deps.prune(relativePath, signal);
     const { deleted, deletedBytes, heldBack, unaccounted } = await storage
@@ -151,7 +153,7 @@ export class ClusteredGenerations implements Generations {
   }
 
   async #liveGeneration(path: string, n: number, signal: AbortSignal): Promise<Generation> {
-    const [found] = await this.#deps.storage.historyPastDamage(path, { from: n, limit: 1 }, signal);
+    const [found] = await this.#deps.storage.historyPastDamage(path, { from: n, limit: 1, skipsRefs: true }, signal);
     if (!found) throw notFound(path);
     if ("unreadable" in found && found.unreadable === n) {
       throw new CodedError("corrupt", "the record of that generation is damaged or lost; choose another one from gitaly repo history", {

@@ -106,7 +106,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   readonly #options: ClusteredRepositoriesOptions;
   readonly #deps: ClusteredRepositoriesDeps;
   readonly #catalogUpdates: PendingCatalogUpdates;
-  /** The generations whose writer has started their catalog update. */
+  /** The generations whose catalog update has started. */
   readonly #recorded = new WeakSet<Generation>();
   readonly #staleReads: StaleReads | undefined;
   readonly #quarantines = new QuarantineRegistry();
@@ -149,6 +149,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
       attachments,
       hookCopies: this.#hookCopies,
       onChanged: (generation) => this.#updateCatalog(generation),
+      onRepaired: (generation) => this.#correctCatalog(generation),
     });
   }
 
@@ -237,7 +238,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   }
 
   async create({ relativePath }: RepositoryName, options: CreateOptions, signal: AbortSignal): Promise<void> {
-    this.#deps.catalog.record(catalogEntry(await this.#deps.storage.create(relativePath, options, signal), 0));
+    await this.#record(await this.#deps.storage.create(relativePath, options, signal), async () => 0);
   }
 
   async fork(source: RepositoryName, target: RepositoryName, options: ForkOptions, signal: AbortSignal): Promise<void> {
@@ -275,10 +276,10 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   async remove(name: RepositoryName, signal: AbortSignal, _caller?: Caller, refsDigest?: string): Promise<void> {
     const { relativePath } = name;
     const { storage } = this.#deps;
-    const { repoId, n } = await (refsDigest === undefined
+    const removed = await (refsDigest === undefined
       ? storage.remove(relativePath, signal)
       : storage.removeIf(relativePath, (limited) => this.#checkRefs(name, refsDigest, limited), signal));
-    this.#deps.catalog.recordRemoved(relativePath, repoId, n);
+    this.#updateCatalog(removed);
   }
 
   async #checkRefs(name: RepositoryName, refsDigest: string, signal: AbortSignal): Promise<void> {
@@ -291,13 +292,13 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
    * `outcome_unknown`, `store_unavailable`.
    */
   async removeExpired(path: string, signal: AbortSignal): Promise<string | undefined> {
-    const { storage, catalog } = this.#deps;
+    const { storage } = this.#deps;
     const live = await storage.newest(path, signal);
     const removed = live && (await storage.removeExpired(path, signal));
-    const newest = removed ?? live ?? (await storage.history(path, { limit: 1 }, signal))[0]?.generation;
-    // Where there was nothing to remove, the catalog was behind.
-    if (newest?.state === "live") this.#updateCatalog(newest);
-    else if (newest) catalog.recordRemoved(path, newest.repoId, newest.n);
+    const newest = removed ?? live ?? (await storage.history(path, { limit: 1, skipsRefs: true }, signal))[0]?.generation;
+    if (removed) this.#updateCatalog(removed);
+    // There was nothing to remove, so the catalog was behind.
+    else if (newest) this.#correctCatalog(newest);
     return removed?.repoId;
   }
 
@@ -317,17 +318,13 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
 
   /** Call this with each generation that this node writes, so that the catalog also follows maintenance, repairs and leases. */
   noteWritten(generation: Generation): void {
-    const { clock, storage, catalog } = this.#deps;
-    const record = async () => {
-      // A request records its own generation, at less cost.
-      await afterPollPhase();
-      if (this.#recorded.has(generation)) return;
-      if (generation.state === "deleted") return catalog.recordRemoved(generation.path, generation.repoId, generation.n);
-      using deadline = startDeadline(clock, recordTimeoutMs, this.#stop.signal);
-      using table = await storage.refTable(generation, deadline.signal);
-      catalog.record(catalogEntry(generation, await table.refs.count()));
+    const countRefs = async (signal: AbortSignal) => {
+      using table = await this.#deps.storage.refTable(generation, signal);
+      return await table.refs.count();
     };
-    this.#catalogUpdates.add(generation.path, record());
+    // A request gets the chance to record its own generation first, at less cost.
+    const recorded = afterPollPhase().then(() => this.#record(generation, countRefs));
+    this.#catalogUpdates.add(generation.path, recorded);
   }
 
   /** Delivers pending outbox entries to the hooks. Undefined if this node runs none. */
@@ -361,14 +358,28 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
 
   /** Records a committed generation in the catalog once the cache has its pack. Reading the refs then downloads nothing. */
   #updateCatalog(generation: Generation, cached?: Promise<unknown>): void {
-    this.#recorded.add(generation);
-    const record = async () => {
-      await cached;
-      using deadline = startDeadline(this.#deps.clock, recordTimeoutMs, this.#stop.signal);
-      await using pin = await this.#deps.cache.acquireGeneration(generation, deadline.signal);
-      this.#deps.catalog.record(catalogEntry(generation, await pin.refs.count()));
+    const countRefs = async (signal: AbortSignal) => {
+      await using pin = await this.#deps.cache.acquireGeneration(generation, signal);
+      return await pin.refs.count();
     };
-    this.#catalogUpdates.add(generation.path, record());
+    this.#catalogUpdates.add(generation.path, this.#record(generation, countRefs, cached));
+  }
+
+  /** Records a generation even if this node has done so before. */
+  #correctCatalog(generation: Generation): void {
+    this.#recorded.delete(generation);
+    this.#updateCatalog(generation);
+  }
+
+  /** Queues a generation for the catalog, once. */
+  async #record(generation: Generation, countRefs: (signal: AbortSignal) => Promise<number>, cached?: Promise<unknown>): Promise<void> {
+    const { catalog, clock } = this.#deps;
+    if (this.#recorded.has(generation)) return;
+    this.#recorded.add(generation);
+    if (generation.state === "deleted") return catalog.recordRemoved(generation.path, generation.repoId, generation.n);
+    await cached;
+    using deadline = startDeadline(clock, recordTimeoutMs, this.#stop.signal);
+    catalog.record(catalogEntry(generation, await countRefs(deadline.signal)));
   }
 }
 
