@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import * as z from "zod";
-import { readFileIfExists, writeFileAtomic } from "../../base/index.ts";
+import { readFileIfExists, splitHostPort, writeFileAtomic } from "../../base/index.ts";
 import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import type { MemberPin } from "../membership/format-pins.ts";
 
@@ -47,7 +47,8 @@ export function readPersistedPeers(dataDir: string, clusterId: string): Persiste
 /** The gossip addresses of the last members, and of those that left in the week before `nowMs`. */
 export function rememberedPeers(dataDir: string, clusterId: string, nowMs: number): readonly string[] {
   const { gossip = [], former = {} } = readFile(dataDir, clusterId) ?? {};
-  return [...gossip, ...Object.entries(former).flatMap(([address, leftAtMs]) => (nowMs - leftAtMs < formerPeerMs ? [address] : []))];
+  const recent = Object.entries(former).flatMap(([address, leftAtMs]) => (nowMs - leftAtMs < formerPeerMs ? [address] : []));
+  return [...gossip, ...recent].filter((address) => splitHostPort(address) !== undefined);
 }
 
 function readFile(dataDir: string, clusterId: string): RememberedPeers | undefined {
