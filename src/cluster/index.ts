@@ -61,7 +61,6 @@ export {
   hasClusterId,
   memoryOf,
   recordClusterId,
-  recordStop,
 } from "./state/cluster-id-file.ts";
 export {
   forgetPort,

@@ -2,13 +2,13 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { abortable, CodedError, errnoOf, neverAborted, ProcessKeepAlive, startDeadline, systemClock, systemRandom } from "../base/index.ts";
 import { locateBinaries } from "../catalog/index.ts";
-import { checkNotMovedFrom, hasClusterId } from "../cluster/index.ts";
+import { checkNotMovedFrom, hasClusterId, memoryOf } from "../cluster/index.ts";
 import type { Config, StorageDirectory } from "../config/index.ts";
 import { createLoadBalancer, serverNames } from "../db/index.ts";
 import { createGit } from "../git/index.ts";
 import { describeClockSkew, openObjectStore, readStoreTime, redactStoreUrl, selfTestStore } from "../objectstore/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../observability/index.ts";
-import { readStoreIdentity } from "../storage/index.ts";
+import { admitCopy, readStoreIdentity, type UnservedCopy } from "../storage/index.ts";
 import { checkMembership } from "./check-membership.ts";
 import { problemWithStorage } from "./check-storages.ts";
 import { defaultDataDir } from "./data-dir/choose-data-dir.ts";
@@ -88,8 +88,9 @@ async function checkStore(config: Config): Promise<string> {
     throw new CodedError(health.code ?? "failed_precondition", `${redactStoreUrl(url)} is ${health.state}: ${health.message}`);
   }
   using deadline = startDeadline(systemClock, checkTimeoutMs);
-  // Refuses what a node refuses: an unfinished copy, the wrong key layout, or the store that it has moved from.
-  const identity = await readStoreIdentity(storeDeps, deadline.signal);
+  // Refuses what a node refuses: an unfinished copy, a backup, the wrong key layout, or the store that it has moved from.
+  const admit = (copy: UnservedCopy, signal: AbortSignal) => admitCopy(copy, memoryOf(dataDir, copy.sourceId), storeDeps, signal);
+  const identity = await readStoreIdentity({ ...storeDeps, admit }, deadline.signal);
   if (identity) checkNotMovedFrom(dataDir, identity.clusterId);
   // On Google and Azure, signing can need a role of its own.
   const signsUrls = config.lfs.signedUrls || config.objectStorage.publicUrl !== undefined;

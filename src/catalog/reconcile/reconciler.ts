@@ -44,6 +44,8 @@ export interface ReconcilerDeps extends TaskDeps {
   readonly metrics: Metrics;
   /** Called at each look with whether the catalog belongs to another cluster. */
   readonly onOwner?: (isForeign: boolean) => void;
+  /** Whether the cluster has moved to another store, which this node does not see. Default: never. */
+  readonly isReplaced?: () => boolean;
 }
 
 /** Delay after a request to compare, so that several requests cause one comparison. */
@@ -136,6 +138,7 @@ export class Reconciler implements AsyncDisposable {
   async compareIfDue(signal: AbortSignal): Promise<void> {
     const { database, clock } = this.#deps;
     const { clusterId, node, leaseMs } = this.#options;
+    if (this.#deps.isReplaced?.()) return;
     const lease = await readLease(database, signal);
     const isForeign = lease !== undefined && lease.clusterId !== clusterId;
     this.#deps.onOwner?.(isForeign);

@@ -16,19 +16,19 @@ export interface CopyOptions {
 
 const marking = "the source takes no more writes from now on; if the move fails, repeat it, or undo it with gitaly store activate FROM";
 
-/** Runs one pass of a copy, or a move, and prints what it changed. Returns 1 if it was stopped early or the source is damaged. */
+/** Runs one pass of a copy, or a move, and prints what it changed. Returns 1 if it was stopped early, or the source is damaged or outdated. */
 export async function runStoreCopy(from: string, to: string, { json, move }: CopyOptions, context: CliContext): Promise<number> {
   const { deps, io } = context;
   const urls = { from: storeUrl("FROM", from, context), to: storeUrl("TO", to, context) };
   let counts: CliCopyCounts = { folders: 0, foldersDone: 0, copied: 0, copiedBytes: 0, deleted: 0, damaged: 0 };
-  let isMarked = false;
+  let movedTo: string | undefined;
   const result = await runUntilStopped(context, (progress, signal) =>
     deps.copyStore(
       {
         ...urls,
         ...(move && { move }),
         onMoved: (target) => {
-          isMarked = true;
+          movedTo = target;
           progress.log(
             `gitaly: ${move ? marking : `the source was moved to ${plain(target)}, and lacks what was written there; back up that store`}`,
           );
@@ -45,10 +45,21 @@ export async function runStoreCopy(from: string, to: string, { json, move }: Cop
   const complete = result !== undefined;
   counts = result ?? counts;
   const { copied, copiedBytes, deleted, damaged } = counts;
-  const facts = { complete, copied, copied_bytes: copiedBytes, deleted, damaged, ...(move && { moved: complete && isMarked }) };
-  const outcome = move ? outcomeOfMove(damaged, isMarked) : outcomeOfCopy(damaged);
+  const isMarked = movedTo !== undefined;
+  // A scheduled backup must not go on succeeding with a store that gets no more writes.
+  const isOutdated = isMarked && !move;
+  const facts = {
+    complete,
+    copied,
+    copied_bytes: copiedBytes,
+    deleted,
+    damaged,
+    ...(move && { moved: complete && isMarked }),
+    moved_to: movedTo,
+  };
+  const outcome = move ? outcomeOfMove(damaged, isMarked) : isOutdated ? "done, but the source was moved" : outcomeOfCopy(damaged);
   io.stdout(json ? formatJson(facts) : summary(counts, complete ? outcome : "interrupted; run it again to resume"));
-  return complete && damaged === 0 ? 0 : 1;
+  return complete && damaged === 0 && !isOutdated ? 0 : 1;
 }
 
 /** The URL of the store that an argument names. Errors: `UsageError`. */
@@ -74,7 +85,8 @@ function outcomeOfCopy(damaged: number): string {
 }
 
 function outcomeOfMove(damaged: number, isMarked: boolean): string {
-  if (damaged === 0) return "moved; set object_storage.url to TO on every node, and restart them";
+  if (damaged === 0)
+    return "moved; set object_storage.url to TO on every node, and restart them; any of release 0.2.0 or earlier had to be stopped first";
   if (!isMarked) return "not moved, because the source is damaged; run gitaly repo fsck --all --repair on it, and move again";
   return "moved, but the source is damaged; repair TO after the restart, or run gitaly store activate FROM, repair it, and move again";
 }

@@ -10,7 +10,7 @@ export function addStoreCommand(parent: Command, submit: Submit): void {
     .command("copy")
     .description("Copy a store, or update an earlier copy. Nodes may serve FROM meanwhile, but not TO")
     .argument("<FROM>", "the source: a URL as in object_storage.url, a directory's path, or env:VARIABLE for a URL with credentials")
-    .argument("<TO>", "the target, in the same form: empty, or an earlier copy that no node has served")
+    .argument("<TO>", "the target, in the same form: empty, or an earlier copy that no client has written to")
     .option("--move", "then mark FROM as moved, so that nodes stop writing to it, and copy their last writes")
     .option("--json", "print JSON")
     .action((from: string, to: string, options: CopyOptions) => submit((context) => runStoreCopy(from, to, options, context)));

@@ -7,8 +7,8 @@ export interface StoreWatchDeps extends TaskDeps {
 }
 
 const intervalMs = 1000;
-/** A response at most this old makes a probe unnecessary, so a node under load sends none. */
-const maxAgeMs = 2000;
+/** A response at most this old makes a probe unnecessary, so a node under load sends none, nor one whose write fence reads on time. */
+const maxAgeMs = 2200;
 /** A node whose own probe has failed within this time cannot confirm to a peer that the store is healthy. */
 const vouchAfterMs = 6000;
 

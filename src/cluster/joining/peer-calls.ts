@@ -67,7 +67,8 @@ async function checkConnection({ host, port }: Pick<GrpcPeer, "host" | "port">, 
 }
 
 function toPeerResponse(response: BootstrapResponse__Output, via: GrpcPeer): PeerResponse {
-  const { node, gossipAddresses, replicasUndecided, hashSeedUndecided, originId, sourceId, movedFrom, databaseId, isFenced } = response;
+  const { node, gossipAddresses, replicasUndecided, hashSeedUndecided } = response;
+  const { originId, sourceId, movedFrom, databaseId, isFenced, isProvisional } = response;
   const facts = clusterFactsOf({ ...response, replicas: Math.max(1, response.replicas) });
   const grpcAddress = hostPort(via.host, via.port);
   const older = { name: node, grpcAddress, grpcTls: via.tls, httpUrl: "", gossipAddress: gossipAddresses[0] ?? "" };
@@ -82,7 +83,7 @@ function toPeerResponse(response: BootstrapResponse__Output, via: GrpcPeer): Pee
     },
     endpoints: endpointsOf(response.endpoints) ?? older,
     lacksStoreProbe: response.lacksStoreProbe,
-    lineage: originId === "" ? undefined : { originId, sourceId, movedFrom, databaseId, isFenced },
+    lineage: originId === "" ? undefined : { originId, sourceId, movedFrom, databaseId, isFenced, isProvisional },
     via,
   };
 }

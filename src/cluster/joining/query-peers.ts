@@ -31,6 +31,7 @@ export interface StoreLineage {
   readonly movedFrom: readonly string[];
   readonly databaseId: string;
   readonly isFenced: boolean;
+  readonly isProvisional: boolean;
 }
 
 /** One address behind a join address. */

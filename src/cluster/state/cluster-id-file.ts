@@ -1,4 +1,4 @@
-import { accessSync, constants } from "node:fs";
+import { accessSync, constants, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError, readFileIfExists, writeFileAtomic } from "../../base/index.ts";
 import type { SourceMemory, StoreIdentity } from "../../storage/index.ts";
@@ -12,7 +12,6 @@ export function recordClusterId(dataDir: string, clusterId: string): void {
 }
 
 const movedFromFile = (dataDir: string) => join(dataDir, "moved-from");
-const stoppedFile = (dataDir: string) => join(dataDir, "stopped-at");
 
 /** The ids of the stores that the node, or one of its peers, has left for a copy. */
 export function readMovedFrom(dataDir: string): readonly string[] {
@@ -26,8 +25,8 @@ export function addMovedFrom(dataDir: string, clusterId: string): void {
 
 /** Why a node refuses a store that is listed in `moved-from`, and how to go on. */
 export const movedFromRefusal =
-  "this node or a peer has moved to a copy of this object store; set object_storage.url to the copy, or go back: " +
-  "stop the nodes on the copy, and remove the file moved-from from each data directory";
+  "this node or a peer has moved to a copy of this object store; set object_storage.url to the copy. To go back, or if the copy is a backup, " +
+  "stop the nodes on it, and remove the file moved-from from each data directory";
 
 /** Refuses a store that the node has left for a copy, as a node would use whose configuration lost the new URL. Errors: `cluster_mismatch`. */
 export function checkNotMovedFrom(dataDir: string, clusterId: string): void {
@@ -45,16 +44,22 @@ export function followMove(dataDir: string, { clusterId, originId, sourceId }: S
   if (previous !== undefined) addMovedFrom(dataDir, previous);
 }
 
-/** Records when the node stopped on its store. A copy whose last pass is older cannot be the target of a move. */
-export function recordStop(dataDir: string, clusterId: string, nowMs: number): void {
-  writeFileAtomic(stoppedFile(dataDir), `${clusterId} ${nowMs}\n`);
+/**
+ * Notes that the node serves its store now, as the modification time of `cluster-id`, which every release sets at its start. A copy whose
+ * last pass is older cannot be the target of a move.
+ */
+export function markServed(dataDir: string, nowMs: number): void {
+  try {
+    utimesSync(join(dataDir, "cluster-id"), nowMs / 1000, nowMs / 1000);
+  } catch {
+    // An older time only turns the refusal of a backup into a warning.
+  }
 }
 
 /** What the data directory says about the store with this id. */
 export function memoryOf(dataDir: string, clusterId: string | undefined): SourceMemory {
-  const [stoppedOn, time] = readFileIfExists(stoppedFile(dataDir))?.split(" ") ?? [];
   const hasServed = clusterId !== undefined && belongsToCluster(dataDir, clusterId);
-  return { hasServed, stoppedAtMs: hasServed && stoppedOn === clusterId ? Number(time) || undefined : undefined };
+  return { hasServed, servedAtMs: hasServed ? statSync(join(dataDir, "cluster-id")).mtimeMs : undefined };
 }
 
 /** Whether a node with this data directory has served a cluster before. */

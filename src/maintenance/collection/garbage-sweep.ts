@@ -17,6 +17,8 @@ export interface GarbageSweepDeps extends TaskDeps {
   readonly areMarksComplete: () => boolean;
   /** Whether this node is responsible for a pool or a shard. While nodes disagree, two may collect it, or none until the next sweep. */
   readonly isMine: (id: string) => boolean;
+  /** While it is false, sweeps are skipped. Default: always true. */
+  readonly isAllowed?: () => boolean;
   readonly metrics: Metrics;
 }
 
@@ -100,6 +102,7 @@ export class GarbageSweep {
     const { marks, isMine, areMarksComplete, clock } = this.#deps;
     this.#startedAtMs = clock.monotonic();
     const sweep: Sweep = { marked: new Map(), unaccounted: 0, collected: 0 };
+    if (this.#deps.isAllowed?.() === false) return sweep;
     for await (const mark of marks.changeMarks(signal)) {
       const own = sweep.marked.get(mark.poolId) ?? [];
       if (isMine(mark.poolId)) own.push(mark);

@@ -11,7 +11,6 @@ import type { Config } from "../../config/index.ts";
 import { redactStoreUrl } from "../../objectstore/index.ts";
 import type { BootstrapResponse } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import { AuditedRepositories } from "../../repository/index.ts";
-import { provisionalWarning } from "../../storage/index.ts";
 import { describeDatabase, urlsForPeers } from "../database/open-database.ts";
 import type { NodePresence } from "../node-mode.ts";
 import type { NodeParts } from "../node-parts.ts";
@@ -58,7 +57,7 @@ export function clusteredPresence(config: Config, parts: NodeParts, cluster: Clu
         takeover.check,
         ...revokedTokens.checks,
         ...membership.pins.checks,
-        ...(stored.fence.isProvisional ? [{ name: "store_copy", ok: true, message: provisionalWarning }] : []),
+        ...(stored.fence.notice ? [{ name: "store_copy", ok: true, message: stored.fence.notice }] : []),
         ...leaseChecks(leases, gossip.writableFormat()),
       ];
     },

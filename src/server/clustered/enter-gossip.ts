@@ -34,7 +34,6 @@ import {
   queryOnce,
   readPersistedPeers,
   readPersistedRing,
-  recordStop,
   ringConflicts,
   writableRecordFormat,
 } from "../../cluster/index.ts";
@@ -169,12 +168,11 @@ export async function joinCluster(enter: EnterGossip, { contact, membership, loo
 
 /** Errors: `cluster_mismatch` if a remembered peer has moved to a copy of the store. */
 async function watchMoves({ parts, calls, stored, databaseId }: EnterGossip, signal: AbortSignal): Promise<MoveWatch> {
-  const { clock, tasks, dataDir, views, closing } = parts;
-  const { clusterId, hasServed, fence } = stored;
+  const { tasks, dataDir, views } = parts;
+  const { hasServed, fence } = stored;
   const liveAddresses = () => views.current.members.flatMap(({ status, gossipAddress }) => (isGone(status) ? [] : [gossipAddress]));
   const moves = new MoveWatch({ identity: stored, dataDir, hasServed }, { ...calls, tasks, fence, databaseId, liveAddresses });
   await moves.checkAtStart(signal);
-  closing.use("time of the stop", dataDir, () => persist("the time of the stop", parts, () => recordStop(dataDir, clusterId, clock.now())));
   return moves;
 }
 

@@ -57,18 +57,20 @@ export async function runTasks(config: Config, parts: NodeParts, cluster: Cluste
   const run = (list: readonly (PeriodicTask | undefined)[]) => Promise.all(list.flatMap((task) => task?.run(signal) ?? []));
 
   // Each share of the collection runs on one node at a time.
-  const isMine = (key: string) => stored.fence.allowsCollection && views.current.ring.owners(key, 1)[0]?.name === name;
+  const isAllowed = () => stored.fence.allowsCollection;
+  const isMine = (key: string) => isAllowed() && views.current.ring.owners(key, 1)[0]?.name === name;
   // A capped format keeps a rollback open, and no node of this version would witness the writes after it.
   const areMarksComplete = () => gossip.writableFormat() >= formatOf.changeMarks;
   const { gcIntervalMs, fullPassIntervalMs = defaultFullPassIntervalMs } = config.storage;
   const marks = new SweepMarks({ clock, random, store });
   const garbage = new GarbageSweep(
     { intervalMs: gcIntervalMs, fullPassIntervalMs },
-    { clock, random, logger, metrics, tasks, storage, marks, isMine, areMarksComplete },
+    { clock, random, logger, metrics, tasks, storage, marks, isMine, isAllowed, areMarksComplete },
   );
 
   const { balancer, sticking, fleetWide } = config.database;
   const settings = { balancer, sticking, fleetWide, clusterId: originId, liveNodes: () => liveNodes(views.current) };
+  const isReplaced = () => stored.fence.refusal !== "";
   const withDatabase = async () => {
     const opened = await database.whenOpen(signal).catch(() => undefined);
     if (!opened) return;
@@ -77,7 +79,7 @@ export async function runTasks(config: Config, parts: NodeParts, cluster: Cluste
       run([served.takeover.useLog.task, expirySweep(config, parts, cluster, () => isMine("expired repositories")).task]),
       reconcileCatalog(
         reconciling,
-        { clock, random, logger, metrics, tasks, views, status, store, areMarksComplete, database: opened },
+        { clock, random, logger, metrics, tasks, views, status, store, areMarksComplete, isReplaced, database: opened },
         signal,
       ),
     ]);

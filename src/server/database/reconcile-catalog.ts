@@ -16,10 +16,11 @@ export async function reconcileCatalog(
     readonly database: LoadBalancer;
     readonly store: ObjectStore;
     readonly areMarksComplete: () => boolean;
+    readonly isReplaced: () => boolean;
   },
   signal: AbortSignal,
 ): Promise<void> {
-  const { clock, random, logger, metrics, tasks, views, database, store } = deps;
+  const { clock, random, logger, metrics, tasks, views, database, store, isReplaced } = deps;
   if (options.intervalMs === 0 || signal.aborted) return;
   const source = createRepositorySource(new RepositoryScan({ store, clock, random }));
   const changes: ChangeSource = {
@@ -31,7 +32,18 @@ export async function reconcileCatalog(
       ? "the database has another cluster's catalog; correct database.url, or run gitaly catalog rebuild"
       : "";
   };
-  await using reconciler = new Reconciler(options, { database, source, changes, clock, random, logger, metrics, tasks, onOwner });
+  await using reconciler = new Reconciler(options, {
+    database,
+    source,
+    changes,
+    clock,
+    random,
+    logger,
+    metrics,
+    tasks,
+    onOwner,
+    isReplaced,
+  });
   // A member that fails may have committed changes without recording them in the catalog.
   using _watch = onMemberFailed(views, () => reconciler.ask());
   await new Promise((resolve) => signal.addEventListener("abort", resolve, { once: true }));

@@ -17,8 +17,8 @@ export const provisionalWarning =
 /** What a node's data directory says about the source of a copy. */
 export interface SourceMemory {
   readonly hasServed: boolean;
-  /** When the node last stopped on the source; undefined if that is unknown. */
-  readonly stoppedAtMs: number | undefined;
+  /** When the node last served the source, at most a minute early; undefined if it has not. */
+  readonly servedAtMs: number | undefined;
 }
 
 /**
@@ -27,7 +27,7 @@ export interface SourceMemory {
  */
 export async function admitCopy(
   { state }: UnservedCopy,
-  { hasServed, stoppedAtMs = 0 }: SourceMemory,
+  { hasServed, servedAtMs = 0 }: SourceMemory,
   deps: StoreDeps,
   signal: AbortSignal,
 ): Promise<"served" | "provisional"> {
@@ -37,7 +37,7 @@ export async function admitCopy(
   if (state.isRestore && updates === 0) return "served";
   const isBackup = updates >= backupUpdates && lastFinishedAtMs - firstFinishedAtMs >= backupAgeMs;
   // The last pass of a move follows the stop of its nodes.
-  const mayHaveMoved = hasServed && stoppedAtMs <= lastFinishedAtMs + clockMarginMs;
+  const mayHaveMoved = hasServed && servedAtMs <= lastFinishedAtMs + clockMarginMs;
   if (!isBackup || mayHaveMoved) return "provisional";
   throw new CodedError(
     "failed_precondition",

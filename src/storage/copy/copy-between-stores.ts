@@ -7,9 +7,10 @@ import { readRecordedId } from "../records/recorded-id.ts";
 import { claimTarget, identifySource, inspectTarget } from "./claim-target.ts";
 import { isCurrentState, writeCopyState } from "./copy-state.ts";
 import { mirrorStore } from "./mirror-store.ts";
-import { checkMovable, isMovedTo, stopWrites } from "./move-source.ts";
+import { checkMovable, isMovedTo, markAsMoved } from "./move-source.ts";
 import { withFannedOutSlots } from "./other-layout.ts";
 import { type CopyCounts, type CopyDeps, type CopyObserver, Pass, takenOver } from "./pass.ts";
+import { fenceWaitMs } from "./write-fence.ts";
 
 /** A store may date an object by the start of its request. */
 export const requestMarginMs: number = 2 * 60_000;
@@ -21,7 +22,7 @@ const selfTestTimeoutMs = 60_000;
 export interface CopyRequest extends CopyObserver {
   /** After a pass without damage: mark the source as moved, so that it takes no more writes, and run another pass. */
   readonly move?: boolean | undefined;
-  /** Called if the source is marked as moved, or is about to be, with the location of the store that replaces it. */
+  /** Called if the source is marked as moved, with the location of the store that replaces it. */
   readonly onMoved?: ((target: string) => void) | undefined;
 }
 
@@ -52,8 +53,9 @@ export async function copyBetweenStores(request: CopyRequest, stores: CopyDeps, 
   const moves = request.move === true && (pass.counts.damaged === 0 || movedTo !== undefined);
   if (moves) {
     if (!(await isCurrent(signal))) throw takenOver();
+    await markAsMoved(source.clusterId, { clusterId: state.clusterId, description: deps.target.description }, onSource, signal);
     if (!movedTo) request.onMoved?.(deps.target.description);
-    await stopWrites(source.clusterId, { clusterId: state.clusterId, description: deps.target.description }, onSource, signal);
+    await deps.clock.sleep(fenceWaitMs, signal);
     const { copied, copiedBytes, deleted, damaged } = pass.counts;
     pass = new Pass({ ...common, currentAtMs: damaged === 0 ? startedAtMs : state.currentAtMs, checksNewest: damaged > 0 }, deps);
     pass.count({ copied, copiedBytes, deleted });

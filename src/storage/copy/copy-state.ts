@@ -88,12 +88,8 @@ export async function readCopyHistory({ record }: RecordedCopyState, deps: Store
   };
   let first = 1;
   while (first < record.n && !(await hasFinished(first))) first++;
-  const writtenAtMs = async (n: number) => (await findObject(deps.store, stateKey(n), signal))?.lastModifiedMs ?? deps.clock.now();
+  const writtenAtMs = async (n: number) => (await findObject(deps.store, chain.keyOf(n), signal))?.lastModifiedMs ?? deps.clock.now();
   return { updates: (record.n - first) / 2, firstFinishedAtMs: await writtenAtMs(first), lastFinishedAtMs: await writtenAtMs(record.n) };
-}
-
-function stateKey(n: number): string {
-  return copyStatePrefix + (Number.MAX_SAFE_INTEGER - n).toString(16).padStart(14, "0");
 }
 
 function isCopyState(value: unknown): value is CopyState {

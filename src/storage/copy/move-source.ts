@@ -3,7 +3,6 @@ import type { StoreDeps } from "../../objectstore/index.ts";
 import { type MoveTarget, readRecordedId, unopenedCopy, writeClusterId, writeMoveMark } from "../records/recorded-id.ts";
 import { readCopyState } from "./copy-state.ts";
 import { claimStore } from "./store-identity.ts";
-import { fenceWaitMs } from "./write-fence.ts";
 
 /** What `activate` found: the mark of a move, a copy that was not served yet, or nothing to change. */
 export type Activation = "move_undone" | "copy_served" | "unchanged";
@@ -28,8 +27,8 @@ export async function checkMovable(targetId: string | undefined, source: StoreDe
   }
 }
 
-/** Marks the source as moved, and waits until no node can acknowledge another write. Errors: those of `checkMovable`; `store_unavailable`. */
-export async function stopWrites(sourceId: string, target: MoveTarget, source: StoreDeps, signal: AbortSignal): Promise<void> {
+/** Marks the source as moved. After `fenceWaitMs`, no node acknowledges another write. Errors: those of `checkMovable`; `store_unavailable`. */
+export async function markAsMoved(sourceId: string, target: MoveTarget, source: StoreDeps, signal: AbortSignal): Promise<void> {
   await checkMovable(target.clusterId, source, signal);
   // A provisional copy has no id to mark yet.
   if ((await readRecordedId(source.store, signal))?.id === unopenedCopy) await claimStore(source, signal);
@@ -38,7 +37,6 @@ export async function stopWrites(sourceId: string, target: MoveTarget, source: S
     const message = `the source could not be marked as moved, which needs write access to it: ${cause.message}`;
     throw new CodedError(cause.code, message, cause.fields, { cause });
   });
-  await source.clock.sleep(fenceWaitMs, signal);
 }
 
 /** Whether the source is marked as moved to the copy with this id. */

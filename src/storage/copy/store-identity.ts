@@ -17,14 +17,17 @@ export interface StoreIdentity {
 
 /**
  * The cluster in a store that nodes can serve; undefined if it holds none yet. Writes nothing. Errors: `failed_precondition` for an
- * unfinished copy, a moved store or the wrong key layout; `store_unavailable`, `corrupt`.
+ * unfinished copy, a moved store or the wrong key layout; `store_unavailable`, `corrupt`; those of `admit`.
  */
-export async function readStoreIdentity(deps: StoreDeps, signal: AbortSignal): Promise<StoreIdentity | undefined> {
+export async function readStoreIdentity(deps: ClaimDeps, signal: AbortSignal): Promise<StoreIdentity | undefined> {
   await checkLayout(deps.store, signal);
   const recorded = await readRecordedId(deps.store, signal);
   if (!recorded) return undefined;
   const id = unlessMoved(recorded, deps.store);
-  return id === unopenedCopy ? identityOf(await readFinishedCopy(deps, signal)) : await identityOfServed(id, deps, signal);
+  if (id !== unopenedCopy) return await identityOfServed(id, deps, signal);
+  const state = await readFinishedCopy(deps, signal);
+  if (state.phase !== "served") await deps.admit?.({ ...identityOf(state), state }, signal);
+  return identityOf(state);
 }
 
 /** A finished copy that can still be the target of a pass. */

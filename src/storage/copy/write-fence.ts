@@ -4,6 +4,7 @@ import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import { elapsedSince, type Instant, instantOf, withDriftMargin } from "../leases/instant.ts";
 import { ifDamaged } from "../records/damage-error.ts";
 import { describeMove, type RecordedId, readRecordedId, unopenedCopy, writeClusterId } from "../records/recorded-id.ts";
+import { provisionalWarning } from "./admit-copy.ts";
 import { isCurrentState, type RecordedCopyState, readCopyState, writeCopyState } from "./copy-state.ts";
 import { deleteHeartbeat, writeHeartbeat } from "./heartbeats.ts";
 import type { StoreIdentity } from "./store-identity.ts";
@@ -69,6 +70,13 @@ export class WriteFence implements AsyncDisposable {
     return this.allowsMaintenance && this.#deps.clock.now() >= this.#keepsGarbageUntilMs;
   }
 
+  /** What `status` says about a copy whose maintenance is suspended; undefined if nothing is. */
+  get notice(): string | undefined {
+    if (this.isProvisional) return provisionalWarning;
+    if (this.allowsCollection || !this.allowsMaintenance) return undefined;
+    return `in case this copy was a backup, garbage collection and expiry wait until ${new Date(this.#keepsGarbageUntilMs).toISOString()}`;
+  }
+
   /** Call this after `claimStore`. Until then, all writes pass. Errors: `failed_precondition`, `store_unavailable`. */
   async begin({ clusterId, originId, sourceId }: StoreIdentity, signal: AbortSignal): Promise<void> {
     const isCopy = clusterId !== originId || sourceId !== undefined;
@@ -113,7 +121,9 @@ export class WriteFence implements AsyncDisposable {
   }
 
   #check(signal: AbortSignal): Promise<void> {
-    return this.#flights.run("check", signal, (shared) => this.#read(shared));
+    // A request that hangs delays only those who joined it within its interval.
+    const interval = Math.floor(this.#deps.clock.monotonic() / checkIntervalMs);
+    return this.#flights.run(`check ${interval}`, signal, (shared) => this.#read(shared));
   }
 
   async #read(signal: AbortSignal): Promise<void> {
@@ -137,7 +147,7 @@ export class WriteFence implements AsyncDisposable {
     if (recorded?.movedTo) this.#refuse(describeMove(recorded.movedTo));
     else if (recorded?.id === this.#clusterId && this.#refusal !== "") {
       this.#refusal = "";
-      this.#deps.logger.info("the move of the object store was undone; this node takes writes again");
+      this.#deps.logger.info("the move of the object store was undone");
     }
   }
 

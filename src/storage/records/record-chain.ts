@@ -69,7 +69,7 @@ export class RecordChain {
     const record = await this.#append(before?.n ?? 0, body, before?.body ?? "", signal);
     if (record && before && before.body.length > maxOutdatedLength) {
       // Only saves space. The write id stays, because the record's writer may still want to know whether it won.
-      await this.#deps.store.put(this.#key(before.n), encode({ ...before, body: "" }), signal).catch(() => {});
+      await this.#deps.store.put(this.keyOf(before.n), encode({ ...before, body: "" }), signal).catch(() => {});
     }
     return record;
   }
@@ -100,7 +100,7 @@ export class RecordChain {
     try {
       const backoff = new Backoff({ firstMs: initialBackoffMs, maxMs: maxBackoffMs, jitter: "centered" }, { clock, random });
       for (;;) {
-        const creating = store.createIfAbsent(this.#key(record.n), bytes, signal);
+        const creating = store.createIfAbsent(this.keyOf(record.n), bytes, signal);
         // Once an attempt may have landed, an outage must not end the search for its outcome.
         if ((await (sent ? creating.catch(ignoreOutage) : creating))?.outcome === "created") return true;
         sent = true;
@@ -121,7 +121,7 @@ export class RecordChain {
 
   /** Record `n`; undefined if there is none. Errors: `store_unavailable`, `corrupt`. */
   async read(n: number, signal: AbortSignal): Promise<ChainRecord | undefined> {
-    const bytes = await this.#deps.store.get(this.#key(n), maxChainRecordBytes, signal).catch((error: unknown) => {
+    const bytes = await this.#deps.store.get(this.keyOf(n), maxChainRecordBytes, signal).catch((error: unknown) => {
       throw isObjectTooLarge(error) ? this.#damaged(n) : error;
     });
     if (!bytes) return undefined;
@@ -134,11 +134,11 @@ export class RecordChain {
   }
 
   #damaged(n: number): CodedError {
-    return damageError("a record of LFS locks or forks is damaged", { key: this.#key(n) });
+    return damageError("a record of LFS locks or forks is damaged", { key: this.keyOf(n) });
   }
 
   /** The newest record sorts first. */
-  #key(n: number): string {
+  keyOf(n: number): string {
     return this.#prefix + (Number.MAX_SAFE_INTEGER - n).toString(16).padStart(14, "0");
   }
 }

@@ -35,8 +35,8 @@ const onDirectory = {
   FindCommit: { git: { "cat-file": 1 }, store: { get: 1 }, fsyncs: 0 },
   "FindCommit again": { git: {}, store: { get: 1 }, fsyncs: 0 },
   "API commit": { git: { "index-pack": 1 }, store: { get: 1, put: 2, createIfAbsent: 1 }, fsyncs: 6 },
-  "the minute after": { git: {}, store: { get: 60 }, fsyncs: 0 },
-  "an idle minute": { git: {}, store: { get: 60 }, fsyncs: 0 },
+  "the minute after": { git: {}, store: { get: 30 }, fsyncs: 0 },
+  "an idle minute": { git: {}, store: { get: 30 }, fsyncs: 0 },
 };
 
 /** Every jittered interval gets its middle value, whatever the order in which tasks draw. */

@@ -4,7 +4,8 @@ import { pathToFileURL } from "node:url";
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
-import { activateStore, copyStore } from "../../../src/server/index.ts";
+import { activateStore, copyStore, runChecks } from "../../../src/server/index.ts";
+import { readAll } from "../../support/base/read-all.ts";
 import { until } from "../../support/base/until.ts";
 import { runFakeCli } from "../../support/cli/fake-cli.ts";
 import { startPostgresCluster } from "../../support/db/postgres-cluster.ts";
@@ -71,10 +72,11 @@ test("--move stops a node that was left running, which does not keep the others 
   expect([moved.code, JSON.parse(moved.stdout)]).toMatchObject([0, { complete: true, moved: true }]);
   await expectFenced(a, `was moved to file://${dir("new")}`);
   await expect(start("c", "old")).rejects.toThrow("was moved to");
-  expect(await store("copy", dir("old"), dir("backup"))).toMatchObject({ code: 0, stderr: expect.stringContaining("back up that store") });
-  const fresh = await start("c", "new", via(a));
-  await write(fresh);
-  await fresh.server.destroy();
+  expect(await store("copy", dir("old"), dir("backup"))).toMatchObject({ code: 1, stderr: expect.stringContaining("back up that store") });
+  const returned = await start("b", "new", via(a));
+  await write(returned);
+  await a.runTask("move_watch");
+  await returned.server.destroy();
 
   expect(await store("activate", dir("old"))).toMatchObject({ code: 0, stdout: expect.stringContaining("the move is undone") });
   await a.runTask("write_fence");
@@ -87,10 +89,43 @@ test("a node does not start on a store that a remembered peer has left, even aft
   await Promise.all((await startPair()).map(({ server }) => server.destroy()));
   await copy("old", "new");
   const b = await start("b", "new");
+  await expect(start("a", "old")).rejects.toThrow("a peer serves a copy");
+  await write(b);
   await expect(start("a", "old")).rejects.toThrow("a peer has moved to a copy");
   await b.server.destroy();
   await expect(start("a", "old")).rejects.toThrow("a peer has moved to a copy");
   await write(await start("a", "new"));
+});
+
+test("a peer that was started on a backup by mistake stops the others only while it runs", async () => {
+  await Promise.all((await startPair()).map(({ server }) => server.destroy()));
+  await copy("old", "backup");
+  const mistaken = await start("b", "backup");
+  await expect(start("a", "old")).rejects.toThrow("if the copy is a backup, stop that peer");
+  await mistaken.server.destroy();
+  await write(await start("a", "old"));
+});
+
+test("a node does not start on the old store if its join address leads to new nodes on a direct copy", async () => {
+  await (await start("a", "old")).server.destroy();
+  await copy("old", "new");
+  const fresh = await start("fresh", "new");
+  await expect(start("a", "old", via(fresh))).rejects.toMatchObject({ code: "cluster_mismatch" });
+});
+
+test("after a crash, a node and gitaly check refuse a backup that has been updated for a month", async () => {
+  const { server } = await start("a", "old");
+  for (let pass = 0; pass < 3; pass++) await copy("old", "backup");
+  await server.destroy();
+  // The newest state sorts first. The last pass was yesterday.
+  const states = readdirSync(dir("backup/copy"), { recursive: true }).sort();
+  for (const [i, name] of states.entries()) {
+    const time = new Date(Date.now() - (i < states.length - 4 ? 1 : 30) * 86_400_000);
+    utimesSync(dir(`backup/copy/${name}`), time, time);
+  }
+  await expect(start("a", "backup")).rejects.toThrow("looks like a backup");
+  const checks = await readAll(runChecks(nodes.config("a", { "object-storage": pathToFileURL(dir("backup")).href })));
+  expect(checks).toContainEqual(expect.objectContaining({ ok: false, message: expect.stringContaining("looks like a backup") }));
 });
 
 test("running nodes stop writing when a peer that left earlier returns on a copy", async () => {
@@ -139,7 +174,8 @@ test.each([
   await copy("backup", "restored");
   const trial = await start(name, on, {}, "b");
   await write(trial);
-  const production = await start("a", "old", via(trial));
+  // A direct copy at the only join address cannot be told from a move.
+  const production = await start("a", "old", on === "backup" ? {} : via(trial));
   await production.runTask("move_watch");
   await production.runTask("join");
   await write(production);

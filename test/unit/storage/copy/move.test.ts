@@ -19,7 +19,7 @@ import type { MemoryObjectStore, MemoryObjectStoreOptions } from "../../../suppo
 import { provenStorage } from "../../../support/storage/scratch-storage.ts";
 
 const hourMs = 3_600_000;
-const stranger: SourceMemory = { hasServed: false, stoppedAtMs: undefined };
+const stranger: SourceMemory = { hasServed: false, servedAtMs: undefined };
 
 let scene: CopyScene;
 let app: Generation;
@@ -150,9 +150,9 @@ describe("a node on a copy", () => {
     await backUpForDays();
     const unchanged = new Map(scene.target.objects);
     await expect(runNode(scene.target)).rejects.toThrow("looks like a backup");
-    await expect(runNode(scene.target, { hasServed: true, stoppedAtMs: scene.nowMs + hourMs })).rejects.toThrow("looks like a backup");
+    await expect(runNode(scene.target, { hasServed: true, servedAtMs: scene.nowMs + hourMs })).rejects.toThrow("looks like a backup");
     expect(scene.target.objects).toEqual(unchanged);
-    expect((await runNode(scene.target, { hasServed: true, stoppedAtMs: scene.nowMs - 1000 })).fence.isProvisional).toBe(true);
+    expect((await runNode(scene.target, { hasServed: true, servedAtMs: scene.nowMs - 1000 })).fence.isProvisional).toBe(true);
   });
 
   test("serves a regular backup after each of the refusal's remedies", async () => {

@@ -23,6 +23,7 @@ export interface BootstrapResponse {
   'movedFrom'?: (string)[];
   'isFenced'?: (boolean);
   'databaseId'?: (string);
+  'isProvisional'?: (boolean);
 }
 
 export interface BootstrapResponse__Output {
@@ -45,4 +46,5 @@ export interface BootstrapResponse__Output {
   'movedFrom': (string)[];
   'isFenced': (boolean);
   'databaseId': (string);
+  'isProvisional': (boolean);
 }
