@@ -5,7 +5,7 @@ import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
 import { firstMissingArtifact, hasDamageSince } from "../artifacts/check-artifact.ts";
 import { type StoredRefs, storeRefs } from "../artifacts/store-refs.ts";
 import { type ChangeDeps, changeRepository } from "../commit/change-repository.ts";
-import { type PoolIncarnation, withoutRecordKey } from "../lfs/lfs-keys.ts";
+import { contentsPrefix, type PoolIncarnation, withoutRecordKey } from "../lfs/lfs-keys.ts";
 import { LfsObjects } from "../lfs/lfs-objects.ts";
 import { contentDigest, type Generation, type Pack } from "../records/generation.ts";
 import { generationLimits } from "../records/generation-codec.ts";
@@ -158,8 +158,17 @@ async function inheritRemoved(
   const last = (await lastOfIncarnation(earlier, newest, deps, signal)) ?? earlier;
   const { held } = await readRetained(last, newest, storeTime() - keepMs, deps, signal);
   if (!held) throw new CodedError("artifact_missing", "the generation is too old to be restored", { relativePath: earlier.path });
+  const ancestors = [earlier.repoId, ...earlier.ancestors];
+  // The collector deletes the objects of an ancestor that the record does not name.
+  for (const dropped of ancestors.splice(generationLimits.ancestors)) {
+    const prefix = contentsPrefix({ poolId: earlier.poolId, repoId: dropped });
+    if ((await deps.store.list({ prefix, maxKeys: 1 }, signal)).objects.length === 0) continue;
+    const message =
+      "the repository was forked or restored too often to keep its LFS objects; back up the store, and restore it with --from";
+    throw new CodedError("limit_exceeded", message, { relativePath: earlier.path, limit: generationLimits.ancestors });
+  }
   await new LfsObjects(deps).inherit(earlier, repoId, signal);
-  return [earlier.repoId, ...earlier.ancestors].slice(0, generationLimits.ancestors);
+  return ancestors;
 }
 
 function uploadRefs(

@@ -63,6 +63,7 @@ const table: Record<string, Row> = {
 /** Neither git nor git-lfs reads these. Each has a test of its own. */
 const otherKinds: readonly KeyKind[] = [
   "attachment",
+  "restore without record",
   "cluster-id",
   "url-secret",
   "copy state",
@@ -125,7 +126,7 @@ test("the table covers every kind of key", () => {
     "acceptedKey artifactKey artifactsPrefix attachmentKey attachmentsPrefix changeMarksPrefix checkpointsPrefix contentsPrefix " +
       "copyStatePrefix forkMarkersPrefix forksPrefix generationsPrefix incarnationPrefix inheritanceKey leaseFlagKey leasesPrefix " +
       "lfsLocksPrefix lfsObjectKey lfsPrefix lfsUploadsPrefix markersCheckedKey markersPrefix outboxPrefix poolsPrefix " +
-      "purgeTimesPrefix repositoriesPrefix revokedTokensPrefix slotKey tombstonesPrefix urlSecretKey",
+      "purgeTimesPrefix repositoriesPrefix revokedTokensPrefix slotKey tombstonesPrefix urlSecretKey withoutRecordKey",
   );
 });
 

@@ -25,6 +25,7 @@ export const keyKinds = {
   "LFS receipt": /\/l\/\w+\/files\/..\/\w{64}\.\w+$/,
   "LFS fork record": /\/l\/\w+\/forks\//,
   "LFS inheritance": /\/l\/\w+\/from$/,
+  "restore without record": /\/l\/\w+\/without-record$/,
   "LFS locks": /\/l\/\w+\/locks\//,
   "LFS upload": /\/l\/\w+\/uploads\//,
   "markers-checked": /^markers-checked$/,

@@ -78,6 +78,18 @@ test("a removed repository is restored with its large files and those that it in
   expect(await scene.reads(restored, "inherited", "own")).toEqual([true, true]);
 });
 
+test("a restore is refused once the record could no longer name the incarnation that has the large files", async () => {
+  const scene = new Scene();
+  let repository = await scene.create("source");
+  await scene.upload(repository, "one");
+  for (let restores = 0; restores < 64; restores++) {
+    await scene.storage.remove("source", neverAborted);
+    repository = await scene.restore("source", repository);
+  }
+  await scene.storage.remove("source", neverAborted);
+  await expect(scene.restore("source", repository)).rejects.toMatchObject({ code: "limit_exceeded" });
+});
+
 test("a repository whose large files may be gone is not restored without them", async () => {
   const scene = new Scene();
   const source = await scene.create("source");
