@@ -73,7 +73,8 @@ export async function previewRestore(target: RestoreTarget, deps: ChangeDeps, si
   using held = new HeldStacks(deps.refTables);
   const { base, step } = await prepareRestore(target, held, deps, signal);
   const { earlier, foreign } = target;
-  const packs = base.generation?.state === "live" && !base.isStandIn ? missingPacks(base.generation, target) : earlier.packs;
+  const live = base.generation?.state === "live" ? base.generation : undefined;
+  const packs = live && !(await firstMissingArtifact(deps.store, live, signal)) ? missingPacks(live, target) : earlier.packs;
   if (!foreign && (await lacksPackFiles(deps.store, earlier, packs, signal))) {
     throw new CodedError("artifact_missing", "a file of the generation is not in the store", { relativePath: target.path });
   }

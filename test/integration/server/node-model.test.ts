@@ -3,7 +3,7 @@ import { type Action, operations, type Step } from "../../support/server/model/o
 import { runSeed, runSequence, shrink } from "../../support/server/model/run.ts";
 
 /** Together they apply every operation. A change of the stories changes their sequences, and may need other seeds. */
-const seeds = [983, 1307, 1779];
+const seeds = [983, 1307, 1779, 55938];
 
 test("random sequences of every operation leave whole nodes equal to the model", { timeout: 300_000 }, async () => {
   const outcomes = [];

@@ -2,9 +2,10 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { Generation, RestorePlan } from "../../../src/storage/index.ts";
 import type { RestoreRequest } from "../../../src/storage/lifecycle/restore.ts";
-import { encodeRepositoryPath, slotKey } from "../../../src/storage/records/keys.ts";
+import { artifactKey, encodeRepositoryPath, slotKey } from "../../../src/storage/records/keys.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
-import { oid, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
+import { localPack, oid, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const path = "a.git";
 const head = (name: string) => `refs/heads/${name}`;
@@ -161,4 +162,14 @@ test("the history has nothing to restore for a repository that another has repla
   expect(await previous(4)).toEqual(Array(4).fill(undefined));
   const [record] = await storage.history(path, { limit: 1, skipsRefs: true }, neverAborted);
   expect([record?.generation.n, record?.changes]).toEqual([6, undefined]);
+});
+
+test("a preview fails if the generation needs a pack that is lost, and single refs are refused beside a lost pack", async () => {
+  await using dir = await tempDir();
+  const { store, storage, newest, preview } = await scene(["main 0 1"]);
+  const { generation: earlier } = await push(storage, await newest(), ["main 1 2"], { packs: [await localPack(dir.path, "a")] });
+  store.objects.delete(artifactKey(earlier.poolId, earlier.packs[0]?.pack.name ?? ""));
+  await expect(preview({ earlier })).rejects.toMatchObject({ code: "artifact_missing" });
+  await expect(preview({ names: ["main"] })).rejects.toThrow("restore all refs");
+  expect(lines(await preview())).toEqual(["main 2 1"]);
 });

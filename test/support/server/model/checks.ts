@@ -6,6 +6,7 @@ import { git, runGit } from "../../git/stock-git.ts";
 import { downloadLfs } from "./lfs.ts";
 import type { ModelNode } from "./nodes.ts";
 import { parseRefs } from "./plain-repository.ts";
+import { checkRules, checkTokens } from "./rules.ts";
 import { type Life, repositoryAt, type World } from "./world.ts";
 
 /** Compares every repository with its model, on a node that has never seen it. Resolves with the number of packs cloned by URI. */
@@ -17,6 +18,7 @@ export async function checkWorld(world: World): Promise<number> {
     const { exists } = await cold.client.repository.repositoryExists({ repository: repositoryAt(path) });
     strictEqual(exists, life !== undefined, `existence differs: ${path}`);
     if (!life) continue;
+    await checkRules(world, "cold", path, life);
     const dir = join(world.nodes.root, "clones", path);
     await checkClone("clone", cold.urlOf(path), join(dir, "plain"), life, []);
     downloads += await checkClone("clone by URI", cold.urlOf(path), join(dir, "uri"), life, ["-c", "fetch.uriprotocols=http"]);
@@ -32,6 +34,9 @@ export async function checkWorld(world: World): Promise<number> {
     // A warm cache has files that a cold one never gets.
     for (const node of [cold, await world.nodes.get("n1")]) await checkObjects(node, path, life);
   }
+  // After a restart, the node knows only the revocations in the store.
+  await world.nodes.crash("guarded");
+  await checkTokens(world);
   return downloads;
 }
 

@@ -7,6 +7,8 @@ import { releasePort, reservePort } from "../../network/reserved-port.ts";
 import { type BatchCounts, batchCounts } from "../batch-counts.ts";
 import { ServerFixture, type ServerNode } from "../server-fixture.ts";
 
+const secret = "the secret of the guarded node";
+
 /** A running node and a client for it. */
 export interface ModelNode {
   readonly node: ServerNode;
@@ -19,15 +21,16 @@ export interface ModelNode {
  * cache is as stale as the sequence makes it.
  */
 export class ModelNodes implements AsyncDisposable {
+  readonly compacts: boolean;
   readonly #fixture: ServerFixture;
-  readonly #compacts: boolean;
   readonly #running = new Map<string, ModelNode>();
   readonly #started: ServerNode[] = [];
   #coldPort: number | undefined;
+  #agings = 0;
 
   private constructor(fixture: ServerFixture, compacts: boolean) {
     this.#fixture = fixture;
-    this.#compacts = compacts;
+    this.compacts = compacts;
   }
 
   /** With `compacts`, the nodes also compact in the background, at times that no seed decides. */
@@ -37,6 +40,21 @@ export class ModelNodes implements AsyncDisposable {
 
   get root(): string {
     return this.#fixture.root;
+  }
+
+  get storeDir(): string {
+    return join(this.root, "store");
+  }
+
+  /** A later pass would take objects that `ageStore` has backdated for copied, so that begins a new backup. */
+  get backupDir(): string {
+    return join(this.root, `backup-${this.#agings}`);
+  }
+
+  /** The node that requires authentication, and so issues and checks tokens. */
+  async guarded(): Promise<ModelNode> {
+    const env = { GITALY_AUTH_TOKEN: secret, GITALY_HTTP_TOKEN_KEYS: "the key that signs the model's tokens" };
+    return this.#running.get("guarded") ?? (await this.#start("guarded", {}, env));
   }
 
   /** Starts the node at its first use. */
@@ -70,7 +88,8 @@ export class ModelNodes implements AsyncDisposable {
 
   /** Makes every stored object older. The directory store dates objects by their modification time. */
   async ageStore(ms: number): Promise<void> {
-    const store = join(this.root, "store");
+    const store = this.storeDir;
+    this.#agings++;
     // The other directories have files that come and go while the nodes are idle.
     for (const directory of (await readdir(store)).filter((name) => name === "repos" || name === "pools")) {
       for (const name of await readdir(join(store, directory), { recursive: true })) {
@@ -88,12 +107,13 @@ export class ModelNodes implements AsyncDisposable {
   }
 
   async #start(name: string, flags: Record<string, string>, env: Record<string, string>): Promise<ModelNode> {
-    const store = pathToFileURL(join(this.root, "store")).href;
-    const settings = { GITALY_STORAGE_COMPACTIONS: this.#compacts ? "1" : "0", ...env };
+    const store = pathToFileURL(this.storeDir).href;
+    const settings = { GITALY_STORAGE_COMPACTIONS: this.compacts ? "1" : "0", ...env };
     const node = await this.#fixture.start(name, { "node-name": name, "object-storage": store, ...flags }, { env: settings });
     await node.server.whenReady(neverAborted);
     const { grpc, http } = node.server.info;
-    const started = { node, client: new GitalyClient({ addresses: [grpc] }), urlOf: (path: string) => `http://${http}/${path}` };
+    const client = new GitalyClient({ addresses: [grpc], ...("GITALY_AUTH_TOKEN" in env && { token: secret }) });
+    const started = { node, client, urlOf: (path: string) => `http://${http}/${path}` };
     this.#running.set(name, started);
     this.#started.push(node);
     return started;

@@ -1,34 +1,13 @@
-import { deepStrictEqual, ok, strictEqual } from "node:assert";
-import { CodedError } from "../../../../src/base/index.ts";
+import { deepStrictEqual, match, ok, rejects, strictEqual } from "node:assert";
 import { holdPush } from "../../git/held-push.ts";
 import { ApiClient } from "../../http/api-scene.ts";
 import { uploadLfs } from "./lfs.ts";
 import type { ModelNode } from "./nodes.ts";
+import { type LivePlace, type Operation, onLive, type Place } from "./place.ts";
 import { author, noise } from "./plain-repository.ts";
-import { type Life, repositoryAt, type Snapshot, type World } from "./world.ts";
-
-/** Where an operation runs. */
-interface Place {
-  readonly world: World;
-  readonly path: string;
-  readonly nodeName: string;
-}
-
-interface LivePlace extends Place {
-  readonly life: Life;
-  readonly node: ModelNode;
-}
-
-/** Resolves with false if the operation does not apply. So any part of a sequence is a sequence, which shrinking relies on. */
-type Operation<Args extends unknown[]> = (place: Place, ...args: Args) => Promise<boolean>;
-
-/** An operation on a repository that exists. */
-function onLive<Args extends unknown[]>(run: (place: LivePlace, ...args: Args) => Promise<boolean>): Operation<Args> {
-  return async (place, ...args) => {
-    const life = place.world.lives.get(place.path);
-    return life !== undefined && (await run({ ...place, life, node: await place.world.nodes.get(place.nodeName) }, ...args));
-  };
-}
+import { recoveryOperations } from "./recovery.ts";
+import { isForbidden, ruleOperations } from "./rules.ts";
+import { type Life, repositoryAt, type World } from "./world.ts";
 
 const user = { glId: "user-1", name: Buffer.from(author.name), email: Buffer.from(author.email) };
 const head = (branch: string) => `refs/heads/${branch}`;
@@ -76,15 +55,14 @@ async function collectGarbage({ client }: ModelNode, path: string, atOnce: boole
   strictEqual(unaccountedFiles, 0, "the collector cannot account for files");
 }
 
+async function isRefused(write: () => Promise<unknown>): Promise<true> {
+  await rejects(write, /protected branch/, "a write to a protected branch was not refused");
+  return true;
+}
+
 function notePrune(life: Life): void {
   life.permitted = new Set(life.refs.values());
   life.squashed = [];
-}
-
-function mayRefuseRestore(error: unknown, snapshot: Snapshot, current: Life | undefined): boolean {
-  if (CodedError.is(error, "not_found")) return snapshot.mayBeCollected;
-  const isOtherLife = current !== undefined && current !== snapshot.life;
-  return CodedError.is(error, "failed_precondition") && isOtherLife && snapshot.life.lfs.size > 0;
 }
 
 /** Each operation changes the model and a node alike. To add one, put it here and into a story in `stories.ts`. */
@@ -156,8 +134,12 @@ export const operations = {
     const { life } = place;
     const parent = (await life.plain.run(["rev-parse", "--quiet", "--verify", `${head(branch)}^`])).stdout.trim();
     if (parent === "") return false;
-    await life.plain.commit(head(branch), parent, await edit(life, parent, section, value));
-    return await pushRef(place, `+${head(branch)}`);
+    const oid = await life.plain.commit(head(branch), parent, await edit(life, parent, section, value));
+    if (!(await isForbidden(life, head(branch), oid))) return await pushRef(place, `+${head(branch)}`);
+    const { stderr } = await life.plain.run(["push", "--quiet", place.node.urlOf(place.path), `+${head(branch)}`]);
+    match(stderr, /protected branch/, `a force-push of a protected branch was not refused: ${stderr}`);
+    await life.plain.setRefs(life.refs);
+    return true;
   }),
 
   tag: onLive(async (place, name: string, branch: string) => {
@@ -177,11 +159,13 @@ export const operations = {
 
   deleteRef: onLive(async (place, ref: string) => {
     if (!place.life.refs.has(ref)) return false;
-    await place.life.plain.git(["update-ref", "-d", ref]);
-    if (!ref.startsWith("refs/heads/")) return await pushRef(place, `:${ref}`);
-    // A push cannot delete the default branch.
     const { world, path, life, node } = place;
-    await node.client.ref.deleteRefs({ repository: repositoryAt(path), refs: [Buffer.from(ref)] });
+    // A push cannot delete the default branch.
+    const deleteBranch = () => node.client.ref.deleteRefs({ repository: repositoryAt(path), refs: [Buffer.from(ref)] });
+    if (await isForbidden(life, ref)) return await isRefused(deleteBranch);
+    await life.plain.git(["update-ref", "-d", ref]);
+    if (!ref.startsWith("refs/heads/")) return await pushRef(place, `:${ref}`);
+    await deleteBranch();
     await world.changed(path, life, node);
     return true;
   }),
@@ -231,7 +215,10 @@ export const operations = {
   useSquash: onLive(async ({ world, path, life, node }, branch: string) => {
     const oid = life.squashed.at(-1);
     if (oid === undefined) return false;
-    await node.client.repository.writeRef({ repository: repositoryAt(path), ref: Buffer.from(head(branch)), revision: Buffer.from(oid) });
+    const write = () =>
+      node.client.repository.writeRef({ repository: repositoryAt(path), ref: Buffer.from(head(branch)), revision: Buffer.from(oid) });
+    if (await isForbidden(life, head(branch), oid)) return await isRefused(write);
+    await write();
     await life.plain.git(["update-ref", head(branch), oid]);
     await world.changed(path, life, node);
     return true;
@@ -257,6 +244,7 @@ export const operations = {
     const { client } = await world.nodes.get(nodeName);
     const { holders, problems } = await client.cluster.purgeObjects({ repository: repositoryAt(path), objects: ["1".repeat(40)] });
     deepStrictEqual([...holders, ...problems], [], "the purge is incomplete");
+    world.hasPurged = true;
     for (const snapshot of snapshots) snapshot.mayBeCollected = true;
     const life = world.lives.get(path);
     if (life) notePrune(life);
@@ -289,27 +277,8 @@ export const operations = {
     return true;
   }),
 
-  /** Restores the refs as they were `back` changes ago, or the oldest ones. */
-  restore: async ({ world, path, nodeName }: Place, back: number) => {
-    const snapshots = world.snapshots.get(path) ?? [];
-    const snapshot = snapshots[Math.max(0, snapshots.length - 1 - back)];
-    // After its retention, a generation without refs can still be restored, with or without the LFS objects, to which nothing points.
-    if (!snapshot || (snapshot.mayBeCollected && snapshot.refs.size === 0 && snapshot.life.lfs.size > 0)) return false;
-    const node = await world.nodes.get(nodeName);
-    const current = world.lives.get(path);
-    try {
-      await node.client.cluster.restoreRepository({ repository: repositoryAt(path), generation: snapshot.generation });
-    } catch (error) {
-      ok(mayRefuseRestore(error, snapshot, current), error as Error);
-      return true;
-    }
-    const life = current ?? (await world.begin(path, new Map(), snapshot.life.lfs));
-    await life.plain.setRefs(snapshot.refs);
-    for (const oid of snapshot.permitted) life.permitted.add(oid);
-    for (const content of snapshot.lfs) life.lfs.add(content);
-    await world.changed(path, life, node);
-    return true;
-  },
+  ...recoveryOperations,
+  ...ruleOperations,
 
   uploadLfs: onLive(async ({ world, path, life, node }, value: number) => {
     const content = `LFS object ${value}`;
@@ -326,6 +295,7 @@ export const operations = {
 
   restart: async ({ world, nodeName }: Place) => {
     await world.nodes.crash(nodeName);
+    await world.nodes.crash("guarded");
     return true;
   },
 };

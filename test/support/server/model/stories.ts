@@ -9,6 +9,21 @@ class Dice extends AnyDice {
   write(branch: string, section = this.below(4) - 1): Action {
     return [this.pick(["push", "apiCommit"] as const), branch, section, this.below(3)];
   }
+
+  /** A few names of refs, or none. */
+  names(): string[] {
+    const refs = [...branches.map((branch) => `refs/heads/${branch}`), "refs/tags/v1", "refs/review/1"];
+    return this.maybe(this.pick(refs), this.pick(refs), ...this.maybe("refs/heads/main"));
+  }
+
+  rule(): Action {
+    return this.oneIn(3) ? ["setZone", this.pick(["eu", "us", ""])] : ["toggleProtection", this.pick(["main", "topic", "t*"])];
+  }
+
+  /** The repository is left as it is, removed, or replaced by an empty one. */
+  removal(): Action[] {
+    return this.maybe<Action>(["remove"], ...this.maybe<Action>(["create"]));
+  }
 }
 
 /** What one user does to one repository. Faults need several related operations, which independent draws would rarely bring together. */
@@ -60,11 +75,46 @@ const stories: Readonly<Record<string, (dice: Dice) => readonly Action[]>> = {
   failure: (dice) => [dice.pick<Action>([["loseCache"], ["restart"]])],
 };
 
+/** What an operator does. Only even seeds have these, so that the others stay dense in writes. */
+const operatorStories: typeof stories = {
+  undoForcePush: (dice) => {
+    const branch = dice.pick(branches);
+    const names = [`refs/heads/${branch}`];
+    const accident = dice.pick<Action>([
+      ["forcePush", branch, dice.below(3), dice.below(3)],
+      ["deleteRef", `refs/heads/${branch}`],
+    ]);
+    return [dice.write(branch), accident, dice.write("trial"), ...dice.maybe(["prune"]), ["dryRun", 2, names], ["restoreRefs", 2, names]];
+  },
+  pickRefs: (dice) => [...dice.removal(), [dice.pick(["dryRun", "restoreRefs"] as const), dice.below(6), dice.names()]],
+  protect: (dice) => [
+    dice.rule(),
+    ...dice.maybe(dice.rule()),
+    ...dice.removal(),
+    ["restore", dice.below(4)],
+    ...dice.maybe(["remove"], ["restore", dice.below(5)]),
+    dice.write("main"),
+    ["forcePush", "main", dice.below(3), dice.below(3)],
+  ],
+  revoke: (dice) => [["createToken"], ["createToken"], ...dice.maybe(["backUp"]), ["revokeToken"], ...dice.removal(), ["restore", 1]],
+  recover: (dice) => [
+    ...dice.maybe(dice.rule()),
+    ...dice.maybe(["uploadLfs", dice.below(4)]),
+    ["backUp"],
+    dice.write(dice.pick(branches)),
+    ...dice.removal(),
+    ...dice.maybe(["passTime"], ["prune"]),
+    ["restoreFromBackup", dice.pick(["", "", ...paths]), dice.names()],
+  ],
+  repair: (dice) => [["backUp"], ...dice.maybe(dice.write("main")), ["repairFromBackup", dice.below(4)]],
+};
+
 /** Interleaves a few stories. Each seed draws from its own subset of them, so that some sequences are dense in what others lack. */
 export function generateSequence(seed: number): Step[] {
   const dice = new Dice(seed);
   const all = Object.values(stories);
   const chosen = Array.from({ length: 2 + dice.below(8) }, () => dice.pick(all));
+  if (seed % 2 === 0) chosen.push(...Array.from({ length: 2 + dice.below(4) }, () => dice.pick(Object.values(operatorStories))));
   const steps: Step[] = [];
   const add = (path: string, action: Action) => steps.push([dice.pick(["n1", "n2"]), path, ...action]);
   add("a.git", ["create"]);
@@ -80,6 +130,7 @@ export function generateSequence(seed: number): Step[] {
     const action = story.actions.shift() as Action;
     add(story.path, action);
     if (action[0] === "fork") used.push(action[1]);
+    if (action[0] === "restoreFromBackup" && action[1] !== "") used.push(action[1]);
     if (story.actions.length === 0) running.splice(running.indexOf(story), 1);
   }
   // A fork depends on everything that came before.

@@ -12,6 +12,9 @@ export interface Life {
   squashed: string[];
   /** The contents of the LFS objects that it serves. */
   readonly lfs: Set<string>;
+  /** Full patterns of protected branches. */
+  readonly patterns: Set<string>;
+  zone: string;
 }
 
 /** A generation that can be restored. */
@@ -21,6 +24,8 @@ export interface Snapshot {
   readonly refs: Refs;
   readonly permitted: ReadonlySet<string>;
   readonly lfs: ReadonlySet<string>;
+  readonly patterns: ReadonlySet<string>;
+  readonly zone: string;
   /** Whether retention may have ended. */
   mayBeCollected: boolean;
 }
@@ -30,10 +35,16 @@ export class World {
   readonly nodes: ModelNodes;
   /** The repositories that exist, by path. */
   readonly lives = new Map<string, Life>();
+  /** The newest repository of each path, even if it was removed. */
+  readonly lastLives = new Map<string, Life>();
   /** By path, oldest first. */
   readonly snapshots = new Map<string, Snapshot[]>();
   /** The contents of all LFS objects that were uploaded anywhere. */
   readonly uploads = new Set<string>();
+  readonly tokens: { readonly token: string; readonly path: string; readonly life: Life; isRevoked: boolean }[] = [];
+  /** What the last pass has copied, by path. */
+  backup: { readonly dir: string; readonly snapshots: ReadonlyMap<string, Snapshot> } | undefined;
+  hasPurged = false;
   #begun = 0;
 
   constructor(nodes: ModelNodes) {
@@ -44,7 +55,8 @@ export class World {
     const models = join(this.nodes.root, "models");
     const plain = await PlainRepository.create(join(models, String(this.#begun++)), join(models, "objects"));
     if (refs.size > 0) await plain.setRefs(refs);
-    const life = { plain, refs, permitted: new Set(refs.values()), squashed: [], lfs: new Set(lfs) };
+    const life = { plain, refs, permitted: new Set(refs.values()), squashed: [], lfs: new Set(lfs), patterns: new Set<string>(), zone: "" };
+    this.lastLives.set(path, life);
     this.lives.set(path, life);
     return life;
   }
@@ -57,9 +69,13 @@ export class World {
     for await (const { changes } of client.cluster.listGenerations({ repository: repositoryAt(path), limit: 1 })) {
       generation = Number(changes[0]?.generation);
     }
-    const state = { refs: life.refs, permitted: new Set(life.permitted), lfs: new Set(life.lfs) };
-    this.snapshots.set(path, [...(this.snapshots.get(path) ?? []), { generation, life, ...state, mayBeCollected: false }]);
+    this.snapshots.set(path, [...(this.snapshots.get(path) ?? []), { generation, life, ...stateOf(life), mayBeCollected: false }]);
   }
+}
+
+/** A copy of what a generation holds. */
+export function stateOf({ refs, permitted, lfs, patterns, zone }: Life) {
+  return { refs, permitted: new Set(permitted), lfs: new Set(lfs), patterns: new Set(patterns), zone };
 }
 
 export function repositoryAt(relativePath: string) {
