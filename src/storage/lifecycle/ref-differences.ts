@@ -13,7 +13,7 @@ export interface RefState extends Pick<Generation, "symbolicRefs" | "head" | "he
 type RefValue = { readonly oid: string; readonly target?: undefined } | { readonly target: ByteString; readonly oid?: undefined };
 
 /** A ref or HEAD that a restore changes. Undefined where it does not exist. */
-export interface RestoredRef {
+interface RestoredRef {
   readonly name: ByteString;
   readonly before: RefValue | undefined;
   readonly after: RefValue | undefined;
