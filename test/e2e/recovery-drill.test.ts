@@ -125,10 +125,14 @@ test.skipIf(missing !== undefined && !required)(
     const start = (i: number, store: string) => cluster.adopt(serve(i, store));
     const [a, b, forgotten] = await Promise.all([start(0, OLD), start(1, OLD), start(2, OLD)]);
     await cluster.settled();
-    const copy = async (...args: string[]) => {
-      const { code, stdout, stderr } = await gitaly(["store", "copy", ...args], cluster);
-      expect(code, stdout + stderr).toBe(0);
+    /** Runs the built program. Only the setup runs its commands in this process. */
+    const run = async (...args: string[]) => {
+      const { code, stdout, stderr } = await gitaly([...args, "--json"], cluster);
+      if (code !== 0) throw new Error(`gitaly ${args.join(" ")} failed with ${code}: ${stdout}${stderr}`);
+      return JSON.parse(stdout);
     };
+    const runOn = ({ facts }: ClusterNode, ...args: string[]) => run(...args, "--addr", `http://${facts.grpc}`);
+    const copy = (...args: string[]) => run("store", "copy", ...args);
 
     await using work = await TempRepo.create();
     await using busy = await TempRepo.create();
@@ -168,7 +172,7 @@ test.skipIf(missing !== undefined && !required)(
     const history = await cluster.json<{ undo: string | null }[]>(b, "repo", "history", "forced.git");
     const [undo = "", ...others] = history.flatMap((change) => change.undo ?? []);
     expect([undo, others]).toEqual([expect.stringMatching(/^gitaly repo restore forced.git --generation \d+ --ref refs.heads.main/), []]);
-    await cluster.json(b, ...undo.split(" ").slice(1, 8));
+    await runOn(b, ...undo.split(" ").slice(1, 8));
     expect(await refsOf("forced.git")).toEqual([`${unrelated}\trefs/heads/later`, `${forced.commit}\trefs/heads/main`]);
 
     // 2. Recover a repository whose files were collected after the retention.
@@ -178,15 +182,15 @@ test.skipIf(missing !== undefined && !required)(
     await backdateRecords("removed.git", OLD, minio);
     await cluster.json(a, "repo", "gc", "busy.git");
     expect(await packsOf(removed)).toEqual([]);
-    await cluster.json(b, "repo", "restore", "removed.git", "--from", "env:BACKUP");
+    await runOn(b, "repo", "restore", "removed.git", "--from", "env:BACKUP");
     await expectClone("removed.git", removed.content);
 
     // 3. Repair a pack that neither the store nor any cache has.
     const [Key] = await packsOf(damaged);
     await minio.client.send(new DeleteObjectCommand({ Bucket: new URL(OLD).hostname, Key }));
     for (const { file } of cachedPacksWith(damaged.content, cluster.nodes)) rmSync(file, { force: true });
-    await expect(cluster.json(a, "repo", "fsck", "damaged.git", "--repair")).rejects.toThrow("failed with 1");
-    expect(await cluster.json(a, "repo", "fsck", "damaged.git", "--repair", "--from", "env:BACKUP")).toMatchObject({ problems: [] });
+    await expect(runOn(a, "repo", "fsck", "damaged.git", "--repair")).rejects.toThrow("failed with 1");
+    expect(await runOn(a, "repo", "fsck", "damaged.git", "--repair", "--from", "env:BACKUP")).toMatchObject({ problems: [] });
     expect(await packsOf(damaged)).toContain(Key);
     await pusher.progress();
     expect(pusher.failures).toEqual([]);
