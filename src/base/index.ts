@@ -78,8 +78,6 @@ export { parseSize } from "./size.ts";
 export { forEachInSlices, mapInSlices, nextSlice, onePerTurn, runInSlices, runSteps, Slices, type Steps, sortSteps } from "./slices.ts";
 export {
   type BackupReader,
-  type KeysPage,
-  type KeysRequest,
   maxStoreReadBytes,
   type ObjectPart,
   type StoreReader,

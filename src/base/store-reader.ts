@@ -10,7 +10,7 @@ export interface ObjectPart {
 }
 
 /** As `ListRequest` of an object store. */
-export interface KeysRequest {
+interface KeysRequest {
   readonly prefix: string;
   readonly continuation?: string | undefined;
   readonly maxKeys?: number;
@@ -18,7 +18,7 @@ export interface KeysRequest {
 }
 
 /** As `ListPage` of an object store. */
-export interface KeysPage {
+interface KeysPage {
   readonly objects: readonly { readonly key: string; readonly sizeBytes: number; readonly lastModifiedMs: number }[];
   readonly prefixes: readonly string[];
   readonly next: string | undefined;
