@@ -14,6 +14,7 @@ import {
   type UnservedCopy,
   WriteFence,
 } from "../../../../src/storage/index.ts";
+import { readRecordedId, writeMoveMark } from "../../../../src/storage/records/recorded-id.ts";
 import { before as beforeRequest, CopyScene, contentOf, packKey } from "../../../support/storage/copy-scene.ts";
 import type { MemoryObjectStore, MemoryObjectStoreOptions } from "../../../support/storage/memory-object-store.ts";
 import { provenStorage } from "../../../support/storage/scratch-storage.ts";
@@ -46,6 +47,14 @@ const activateStore = (store: MemoryObjectStore) => activate(scene.depsOn(store)
 const writesRecord = (op: string, key: string) => op === "create" && key.startsWith("repos/");
 
 describe("--move", () => {
+  test("the stored form of the mark is frozen", async () => {
+    const [id, clusterId] = ["a".repeat(32), "b".repeat(32)];
+    const stored = `moved ${id} to ${clusterId} file:///caf%C3%A9 two\n`;
+    await writeMoveMark(scene.source, id, { clusterId, description: "file:///café two" }, neverAborted);
+    expect(String(Buffer.from((await scene.source.get("cluster-id", 1024, neverAborted)) ?? []))).toBe(stored);
+    expect(await readRecordedId(scene.source, neverAborted)).toEqual({ id, movedTo: { clusterId, description: "file:///caf%C3%A9 two" } });
+  });
+
   test("a write costs no request to the fence while the background check is on time", async () => {
     const node = await runNode(scene.source);
     node.store.requests.length = 0;
