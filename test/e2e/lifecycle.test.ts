@@ -108,6 +108,5 @@ test("while a node drains, every clone that starts or runs succeeds, and the nod
     rmSync(clone, { recursive: true });
   }
   expect(await exit).toBe(0);
-  const members = await cluster.json<{ name: string; status: string }[]>(entry, "members");
-  expect(members).toContainEqual(expect.objectContaining({ name: owner.facts.node, status: "left" }));
+  await expect.poll(() => cluster.json(entry, "members")).toContainEqual(expect.objectContaining({ name: owner.facts.node, status: "left" }));
 });

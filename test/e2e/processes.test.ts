@@ -54,9 +54,10 @@ async function useThroughEach(cluster: ScratchCluster, members: readonly Member[
 test("one command runs several nodes of one cluster; a killed one comes back, and a drain ends them all", async () => {
   await using cluster = new ScratchCluster();
   const node = await cluster.start("n", three, quick);
-  // Readiness covers all processes, so nothing waits here.
-  const members = await cluster.json<Member[]>(node, "members");
-  expect(members.map(({ status }) => status)).toEqual(["ready", "ready", "ready"]);
+  // Readiness covers all processes, so nothing waits here. Gossip tells the first one a moment later.
+  const joined = await cluster.json<Member[]>(node, "members");
+  expect(await Promise.all(joined.map(async ({ http }) => (await fetch(`${http}/-/ready`)).status))).toEqual([200, 200, 200]);
+  const members = await readyMembers(cluster, node, 3);
   expect((await gitaly(["repo", "create", "a.git", "--addr", `http://${node.facts.grpc}`])).code).toBe(0);
   await useThroughEach(cluster, members, "before");
 
