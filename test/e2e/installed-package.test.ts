@@ -5,10 +5,11 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { packageRoot, packageVersion } from "../../src/base/index.ts";
-import { createProjectWithHistory, expectExportsToLoad, expectRoundTrip, installTimeoutMs } from "../release/install-checks.ts";
+import { expectExportsToLoad, expectRoundTrip, installTimeoutMs } from "../release/install-checks.ts";
 import { releases } from "../release/releases.ts";
-import { compile, type UserProject } from "../release/user-project.ts";
+import { compile, UserProject } from "../release/user-project.ts";
 import { startPostgresCluster } from "../support/db/postgres-cluster.ts";
+import { makeHistory } from "../support/git/history.ts";
 
 const { engines } = JSON.parse(readFileSync(join(packageRoot, "package.json"), "utf8")) as { engines: { node: string } };
 const oldestNode = engines.node.replace(">=", "");
@@ -16,7 +17,8 @@ const oldestNode = engines.node.replace(">=", "");
 let project: UserProject;
 
 beforeAll(async () => {
-  project = await createProjectWithHistory();
+  project = await UserProject.create();
+  makeHistory(join(project.dir, "source.git"), 300);
 });
 afterEach(() => project.stopNodes());
 afterAll(() => project[Symbol.asyncDispose]());

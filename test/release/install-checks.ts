@@ -1,20 +1,8 @@
-import { join } from "node:path";
 import { expect } from "vitest";
-import { packageRoot } from "../../src/base/index.ts";
-import { git } from "../support/git/stock-git.ts";
 import type { ReadyFacts } from "../support/server/gitaly-process.ts";
-import { UserProject } from "./user-project.ts";
+import type { UserProject } from "./user-project.ts";
 
 export const installTimeoutMs = 900_000;
-
-/** A user's project whose `source.git` has this project's committed history. */
-export async function createProjectWithHistory(): Promise<UserProject> {
-  const project = await UserProject.create();
-  await git("init", "--bare", "--initial-branch=main", join(project.dir, "source.git"));
-  await git("-C", packageRoot, "push", "--quiet", join(project.dir, "source.git"), "HEAD:refs/heads/main");
-  await project.adoptFiles();
-  return project;
-}
 
 export async function expectExportsToLoad(project: UserProject, node: string): Promise<void> {
   const names = { "": "createServer", "/client": "GitalyClient", "/db": "classify", "/gossip": "createMember", "/ring": "Ring" };
@@ -22,7 +10,7 @@ export async function expectExportsToLoad(project: UserProject, node: string): P
   expect(await project.run(node, "--input-type=module", "-e", program.join(""))).toEqual({ stdout: "function\n".repeat(5), stderr: "" });
 }
 
-/** Pushes this project's history through one node, and clones it through another. */
+/** Pushes the project's `source.git` through one node, and clones it through another. */
 export async function expectRoundTrip(project: UserProject, pushTo: ReadyFacts, cloneFrom: ReadyFacts): Promise<void> {
   const userGit = async (...args: string[]) => (await project.run("git", ...args)).stdout;
   const clone = `clone-${pushTo.pid}`;

@@ -1,12 +1,17 @@
+import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { packageVersion } from "../../src/base/index.ts";
-import { createProjectWithHistory, expectExportsToLoad, expectRoundTrip, installTimeoutMs } from "../release/install-checks.ts";
-import type { UserProject } from "../release/user-project.ts";
+import { packageRoot, packageVersion } from "../../src/base/index.ts";
+import { expectExportsToLoad, expectRoundTrip, installTimeoutMs } from "../release/install-checks.ts";
+import { UserProject } from "../release/user-project.ts";
+import { git } from "../support/git/stock-git.ts";
 
 let project: UserProject;
 
 beforeAll(async () => {
-  project = await createProjectWithHistory();
+  project = await UserProject.create();
+  await git("init", "--bare", "--initial-branch=main", join(project.dir, "source.git"));
+  await git("-C", packageRoot, "push", "--quiet", join(project.dir, "source.git"), "HEAD:refs/heads/main");
+  await project.adoptFiles();
 });
 afterEach(() => project.stopNodes());
 afterAll(() => project[Symbol.asyncDispose]());

@@ -12,11 +12,9 @@ const { exports, dependencies } = JSON.parse(readFileSync(join(packageRoot, "pac
 };
 const entries = Object.entries(exports).flatMap(([name, target]) => (typeof target === "string" ? [] : [[name, target.types] as const]));
 
-/** Returns the modules that the declarations of a source file import. */
+/** Returns the modules that a file of declarations imports. */
 function imports(file: string): string[] {
-  const compilerOptions = { target: ts.ScriptTarget.ES2023, verbatimModuleSyntax: false, stripInternal: false };
-  const { outputText } = ts.transpileDeclaration(readFileSync(file, "utf8"), { fileName: file, compilerOptions });
-  return ts.preProcessFile(outputText).importedFiles.map(({ fileName }) => fileName);
+  return ts.preProcessFile(readFileSync(file, "utf8")).importedFiles.map(({ fileName }) => fileName);
 }
 
 /** Maps the packages that the declarations below `entry` import to one file that imports them. */
@@ -25,7 +23,7 @@ function packagesNamed(entry: string): Map<string, string> {
   const files = new Set([entry]);
   for (const file of files) {
     for (const name of imports(file)) {
-      if (name.startsWith(".")) files.add(join(dirname(file), name));
+      if (name.startsWith(".")) files.add(join(dirname(file), name.replace(/\.[jt]sx?$/, ".d.ts")));
       else if (!name.startsWith("node:")) found.set(name, file);
     }
   }
@@ -48,8 +46,7 @@ function isTyped(name: string): boolean {
 // With `skipLibCheck: false`, a user's compiler reads all declarations, and finds only the packages that this one
 // installs.
 test.each(entries)("the types of %s import only packages that are installed with this one and have types", (_, declarations) => {
-  const entry = join(packageRoot, declarations.replace(/^\.\/dist\//, "").replace(/\.d\.ts$/, ".ts"));
-  const packages = packagesNamed(entry);
+  const packages = packagesNamed(join(packageRoot, declarations));
   const wrong = [...packages].filter(([name]) => dependencies[name] === undefined || !isTyped(name));
   expect(wrong).toEqual([]);
 });
