@@ -108,5 +108,7 @@ test("while a node drains, every clone that starts or runs succeeds, and the nod
     rmSync(clone, { recursive: true });
   }
   expect(await exit).toBe(0);
-  await expect.poll(() => cluster.json(entry, "members")).toContainEqual(expect.objectContaining({ name: owner.facts.node, status: "left" }));
+  await expect
+    .poll(() => cluster.json(entry, "members"))
+    .toContainEqual(expect.objectContaining({ name: owner.facts.node, status: "left" }));
 });
