@@ -49,6 +49,8 @@ export class BackupSource implements AsyncDisposable {
         reply.catch(() => {});
         await writeMessage(replies, { reply }, signal);
       }
+    } catch (error) {
+      throw withRemedy(error);
     } finally {
       replies.end();
       this.#progress.end();
@@ -91,4 +93,12 @@ export class BackupSource implements AsyncDisposable {
       text: `${formatBytes(done)} of ${formatBytes(expectedBytes)} read from the backup`,
     }));
   }
+}
+
+function withRemedy(error: unknown): unknown {
+  if (CodedError.is(error, "not_built_yet")) {
+    return new CodedError("failed_precondition", "the node's version lacks --from; nothing was changed, upgrade it first");
+  }
+  if (!CodedError.is(error, "outcome_unknown")) return error;
+  return new CodedError(error.code, `${error.message}; it is safe to repeat the command`, error.fields, { cause: error });
 }

@@ -125,7 +125,8 @@ async function reportOfFailure(
 ): Promise<Report | undefined> {
   if (signal.aborted || !CodedError.is(error)) throw error;
   if (error.code === "not_found" && (await hasHistory(repository, client, signal))) return undefined;
-  const problems = [`could not be checked: ${error.message}`];
+  const lost = "the store has lost all its records; repair it with gitaly repo fsck --repair --from BACKUP";
+  const problems = [`could not be checked: ${error.message}${error.code === "not_found" ? `; ${lost}` : ""}`];
   return { relative_path: repository.relativePath, problems, repairs: [], repaired_files: 0, generations: 0, artifacts: 0 };
 }
 

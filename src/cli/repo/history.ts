@@ -117,9 +117,10 @@ function describe(refs: FormattedChange["refs"]): string {
   const first =
     refs.find(({ forced }) => forced) ?? refs.find((ref) => ref.new === null) ?? refs.find(({ forced }) => forced === null) ?? refs[0];
   if (!first) return "";
-  return refs.length === 1
-    ? describeRef(first)
-    : `${describeRef(first)} and ${refs.length < maxListedRefs ? "" : "at least "}${refs.length - 1} more`;
+  if (refs.length === 1) return describeRef(first);
+  const deleted = refs.filter((ref) => ref !== first && ref.new === null).length;
+  const more = `${refs.length < maxListedRefs ? "" : "at least "}${refs.length - 1} more${deleted > 0 ? ` (${deleted} deleted)` : ""}`;
+  return `${describeRef(first)} and ${more}`;
 }
 
 function describeRef(ref: FormattedRef): string {

@@ -89,7 +89,7 @@ function formatPreview(preview: Preview): string {
   const lines = [
     unlisted(preview) > 0 && `the list is cut: ${pluralize(unlisted(preview), "more change")}`,
     `deletions: ${deleted}, moves: ${moved}, creations: ${created}`,
-    preview.createsRepository && "the repository does not exist, and is created",
+    preview.createsRepository && "the repository does not exist, and is created; earlier tokens do not work for it",
     preview.addedProtection.length > 0 && `also protected: ${plain(preview.addedProtection.map(refText).join(" "))}`,
     preview.addsHooks && "the stored hooks are restored too",
     preview.pastDamage &&

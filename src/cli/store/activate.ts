@@ -11,7 +11,7 @@ export interface ActivateOptions {
 const messages = {
   move_undone:
     "the move is undone, and nodes write to this store again; it lacks what was written to the new store, so stop the nodes there, " +
-    "and remove the file moved-from from every node's data directory",
+    "remove the file moved-from from every node's data directory, and run gitaly catalog rebuild; a backup that has those writes needs a new target",
   copy_served: "nodes may serve this copy; gitaly store copy can no longer update it",
   unchanged: "nodes may serve this store already; nothing was changed",
   interrupted: "interrupted; run it again",

@@ -25,8 +25,8 @@ export function addMovedFrom(dataDir: string, clusterId: string): void {
 
 /** Why a node refuses a store that is listed in `moved-from`, and how to go on. */
 export const movedFromRefusal =
-  "this node or a peer has moved to a copy of this object store; set object_storage.url to the copy. To go back, or if the copy is a backup, " +
-  "stop the nodes on it, and remove the file moved-from from each data directory";
+  "this node or a peer has moved to a copy of this object store. If that is a backup, or to undo a move, stop the nodes on it, and remove " +
+  "the file moved-from from each data directory. After a move, set object_storage.url to the copy";
 
 /** Refuses a store that the node has left for a copy, as a node would use whose configuration lost the new URL. Errors: `cluster_mismatch`. */
 export function checkNotMovedFrom(dataDir: string, clusterId: string): void {

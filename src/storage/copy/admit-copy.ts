@@ -12,7 +12,8 @@ const clockMarginMs = 2 * 60_000;
 /** What a node on a provisional copy logs, and shows in its status. */
 export const provisionalWarning =
   "the object store is a copy that no client has written to, and the first write ends its use as a backup; " +
-  "if it is one, stop the nodes now; after a move, write to it or run gitaly store activate STORE to resume maintenance";
+  "if it is one, stop the nodes now, and remove any file moved-from from their data directories; " +
+  "after a move, write to it or run gitaly store activate STORE to resume maintenance";
 
 /** What a node's data directory says about the source of a copy. */
 export interface SourceMemory {

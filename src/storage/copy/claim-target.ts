@@ -59,7 +59,8 @@ export async function inspectTarget(source: SourceIdentity, deps: CopyDeps, sign
   if (identity.clusterId === source.clusterId) {
     throw refusal("the target is the source itself, or a copy that another tool made; copy to an empty store", target);
   }
-  if (!state || state.phase === "served") throw refusal("nodes serve the target, or have served it; copy to an empty store", target);
+  if (!state || state.phase === "served")
+    throw refusal("nodes serve the target, or have served it; a move to it is complete, and any other copy needs an empty store", target);
   if (state.isProvisional && (await hasRunningNode(chain, fenceWaitMs, signal))) {
     throw refusal("nodes serve the target; if it is a backup, stop them before a client writes to it, and copy again", target);
   }

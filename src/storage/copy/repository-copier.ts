@@ -218,7 +218,7 @@ function encodedPathOf(folder: string): string {
 function diverged(encodedPath: string, generation: number): CodedError {
   return new CodedError(
     "failed_precondition",
-    "the target has diverged: it has a generation that the source lacks; copy to an empty store",
+    "the target has diverged: it has a generation that the source lacks; if the source has lost it, run gitaly repo fsck --repair --from with the target; otherwise copy to an empty store",
     {
       repository: decodeRepositoryPath(encodedPath) ?? encodedPath,
       generation,

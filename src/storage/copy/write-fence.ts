@@ -19,6 +19,8 @@ export const fenceWaitMs: number = withDriftMargin(termMs);
 const keepGarbageMs = 24 * 3_600_000;
 const closeTimeoutMs = 2000;
 
+/** For clients, who need not know where the store is. */
+const movedAway = "the object store was moved, and this node takes no more writes; an operator must restart it on the new one";
 const takenOver = "gitaly store copy has updated this copy since the node started; correct object_storage.url, and restart the node";
 
 /** A node's right to write to its store. It ends when the store is moved, or when a pass takes a provisional copy back. */
@@ -98,6 +100,7 @@ export class WriteFence implements AsyncDisposable {
     const calledAt = instantOf(clock);
     const isCovered = () => this.#checkedAt && elapsedSince(this.#checkedAt, clock) - elapsedSince(calledAt, clock) < termMs;
     while (this.refusal === "" && !isCovered()) await this.#check(signal);
+    if (this.#refusal !== "" && this.#refusal !== takenOver) throw new CodedError("store_refuses_writes", movedAway);
     if (this.refusal !== "") throw new CodedError("store_refuses_writes", this.refusal);
   }
 

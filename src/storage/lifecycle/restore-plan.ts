@@ -153,7 +153,7 @@ async function checkCanHold(newest: Generation, target: RestoreTarget, deps: Cha
   if (newest.objectFormat !== earlier.objectFormat || !(foreign || (await new LfsObjects(deps).readsAllOf(newest, earlier, signal)))) {
     throw new CodedError(
       "failed_precondition",
-      "the repository was recreated after that generation, and cannot take in the old one; remove it first, then restore",
+      "the repository was recreated after that generation, and cannot take in the old one; add --as NEW and --from with the cluster's own store, or remove it first",
       { relativePath: path, generation: earlier.n },
     );
   }

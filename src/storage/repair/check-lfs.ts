@@ -15,7 +15,6 @@ import {
   notInBackup,
   problem,
   repairable,
-  restorePurged,
 } from "./findings.ts";
 
 /** Checks a repository's own and inherited LFS objects, and its locks. Without `content`, finds only lost objects. */
@@ -56,7 +55,12 @@ async function checkObjects(incarnation: Generation, options: CheckOptions, stor
         .slice(0, 3)
         .map(([oid]) => oid)
         .join(", ") + (vanished.length > 3 ? ` and ${vanished.length - 3} more` : "");
-    return mergeFindings([...found, problem(`LFS object ${ids}: purged since the backup, or lost; ${restorePurged}`)]);
+    return mergeFindings([
+      ...found,
+      problem(
+        `LFS object ${ids}: purged since the backup, or lost; after a purge, update the backup, else push it again with git lfs push --all`,
+      ),
+    ]);
   }
   for (const [oid, receipt] of vanished) {
     const damage = `LFS object ${oid} and its receipt are lost`;

@@ -37,9 +37,6 @@ export const notInBackup = ", and the backup has no intact copy";
 /** The remedy for damage of which a backup may have an intact copy. */
 export const repairFromBackup = "repair it with gitaly repo fsck --repair --from BACKUP";
 
-/** The remedy if only a backup from before a purge has what is missing. */
-export const restorePurged = "to get it anyway, run gitaly repo restore --from BACKUP --include-purged";
-
 /** All findings in order. */
 export function mergeFindings(all: readonly Findings[]): Findings {
   return { problems: all.flatMap(({ problems }) => problems), repairs: all.flatMap(({ repairs }) => repairs) };

@@ -1,7 +1,7 @@
 import type { Backup } from "../backup/backup.ts";
 import { encodeRepositoryPath } from "../records/keys.ts";
 import { readStoredSlot, type SlotReadDeps, type StoredSlot, slotNotWritten } from "../records/stored-slot.ts";
-import { type Findings, mergeFindings, noFindings, problem, restorePurged } from "./findings.ts";
+import { type Findings, mergeFindings, noFindings, problem } from "./findings.ts";
 
 /** Writes a record into its slot, which is empty or damaged. Errors: `conflict` if another writer has filled it. */
 export async function rewriteSlot(slot: StoredSlot, bytes: Uint8Array, { store }: SlotReadDeps, signal: AbortSignal): Promise<void> {
@@ -20,7 +20,8 @@ export async function restoreNewestRecords(path: string, backup: Backup, deps: S
   const poolId = last > newest ? (await backup.record(path, last, signal))?.generation.poolId : undefined;
   // The records of the purge may be lost too, and the older ones would have the repair copy what it erased.
   if (poolId !== undefined && (await backup.predatesPurge([poolId], signal))) {
-    return problem(`generation ${last} is lost, and the backup may have what was purged since; ${restorePurged} --as NEW`);
+    const remedy = "run gitaly repo restore --from BACKUP --as NEW --include-purged, and purge that again";
+    return problem(`generation ${last} is lost, and the backup may have what was purged since; ${remedy}`);
   }
   const found: Findings[] = [];
   const copied: number[] = [];

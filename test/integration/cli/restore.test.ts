@@ -89,13 +89,14 @@ test("a page compares a limited number of refs and says so, and the next view go
 });
 
 test("a deletion can be undone whatever the ref's name", async () => {
-  const { push, refs, history } = await scene();
+  const { path, push, refs, history } = await scene();
   const names = ["$(false)';x", "rtl\u202e", "café"].map((name) => `refs/heads/${name}`);
   await push(...names.map((name) => `${first}:${name}`));
   const before = await refs();
   await push(...names.map((name) => `:${name}`));
   const [{ undo }] = await history();
   expect(undo).not.toContain("\u202e");
+  expect((await cli(["repo", "history", path])).stdout).toContain("and 2 more (2 deleted)");
   await runCopied(undo);
   expect(await refs()).toEqual(before);
 });

@@ -70,7 +70,8 @@ test("--move stops a node that was left running, which does not keep the others 
   await b.server.drain();
   const moved = await store("copy", "--move", dir("old"), dir("new"), "--json");
   expect([moved.code, JSON.parse(moved.stdout)]).toMatchObject([0, { complete: true, moved: true }]);
-  await expectFenced(a, `was moved to file://${dir("new")}`);
+  await expectFenced(a, "the object store was moved");
+  await expect(write(a)).rejects.not.toThrow(dir("new"));
   await expect(start("c", "old")).rejects.toThrow("was moved to");
   expect(await store("copy", dir("old"), dir("backup"))).toMatchObject({ code: 1, stderr: expect.stringContaining("back up that store") });
   const returned = await start("b", "new", via(a));

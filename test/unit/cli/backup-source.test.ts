@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { deferred, neverAborted } from "../../../src/base/index.ts";
+import { CodedError, deferred, neverAborted } from "../../../src/base/index.ts";
 import type { CliContext } from "../../../src/cli/context.ts";
 import { Progress } from "../../../src/cli/progress.ts";
 import { BackupSource } from "../../../src/cli/repo/backup-source.ts";
@@ -29,4 +29,15 @@ test("the command replies in the order of the queries although it reads in paral
 
   expect(await source.serve(node, {}, neverAborted)).toEqual(["slow", "fast"]);
   expect(lines.at(-1)).toMatch(/^gitaly: [\d.]+ \w+ of [\d.]+ \w+ read from the backup\n$/);
+});
+
+test.each([
+  ["not_built_yet", "the node's version lacks --from"],
+  ["outcome_unknown", "it is safe to repeat the command"],
+] as const)("an error %s says how to go on", async (code, remedy) => {
+  const openStoreReader = async () => ({ [Symbol.asyncDispose]: async () => {} });
+  const cli = { io: {}, deps: { clock: new StandingClock(), openStoreReader, hasPassword: () => false } } as unknown as CliContext;
+  await using source = await BackupSource.open("s3://backup", new Progress(cli), cli);
+  const failing = () => ({ [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(new CodedError(code, "it failed")) }) });
+  await expect(source.serve(failing, {}, neverAborted)).rejects.toThrow(remedy);
 });
