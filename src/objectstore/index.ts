@@ -17,6 +17,7 @@ export {
   type StoreDeps,
   withoutFanOut,
 } from "./common/object-store.ts";
+export { storeView } from "./common/store-view.ts";
 export { digestOfObject } from "./digest-of-object.ts";
 export { FilesystemStore, openFilesystemStore } from "./filesystem/filesystem-store.ts";
 export { fannedOutKey, fanOutSuffix, isSlotLike } from "./filesystem/layout.ts";

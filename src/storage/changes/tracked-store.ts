@@ -1,4 +1,4 @@
-import type { DirectAccess, ObjectStore } from "../../objectstore/index.ts";
+import { type DirectAccess, type ObjectStore, storeView } from "../../objectstore/index.ts";
 import { parseMarkerName } from "../records/keys.ts";
 import type { ChangeTracker } from "./change-tracker.ts";
 
@@ -18,25 +18,11 @@ export function trackedStore(store: ObjectStore, changes: ChangeTracker): Object
       changes.note(scope);
     }
   };
-  return {
-    description: store.description,
-    get latencyMs() {
-      return store.latencyMs;
-    },
-    get lastError() {
-      return store.lastError ?? "";
-    },
+  return storeView(store, {
     direct: store.direct && trackedAccess(store.direct, track),
-    ...(store.probe && { probe: store.probe.bind(store) }),
-    ...(store.removeStaleUploads && { removeStaleUploads: store.removeStaleUploads.bind(store) }),
-    get: (key, maxBytes, signal) => store.get(key, maxBytes, signal),
-    open: (key, signal, range) => store.open(key, signal, range),
-    list: (request, signal) => store.list(request, signal),
-    delete: (key, signal) => store.delete(key, signal),
     put: (key, body, signal) => track(key, () => store.put(key, body, signal)),
     createIfAbsent: (key, body, signal) => track(key, () => store.createIfAbsent(key, body, signal)),
-    [Symbol.asyncDispose]: async () => {},
-  };
+  });
 }
 
 type Track = <T>(key: string, write: () => Promise<T>) => Promise<T>;

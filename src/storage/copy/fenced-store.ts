@@ -1,6 +1,6 @@
 import { LRUCache } from "lru-cache";
 import { CodedError, neverAborted } from "../../base/index.ts";
-import type { CreateResult, DirectAccess, ObjectStore } from "../../objectstore/index.ts";
+import { type CreateResult, type DirectAccess, type ObjectStore, storeView } from "../../objectstore/index.ts";
 import { leasesPrefix, poolsPrefix, repositoriesPrefix } from "../records/keys.ts";
 import type { WriteFence } from "./write-fence.ts";
 
@@ -56,25 +56,13 @@ export function fencedStore(store: ObjectStore, fence: Fence): ObjectStore {
     unsettled.delete(key);
     return bytes;
   };
-  return {
-    description: store.description,
-    get latencyMs() {
-      return store.latencyMs;
-    },
-    get lastError() {
-      return store.lastError ?? "";
-    },
+  return storeView(store, {
     direct: store.direct && fencedAccess(store.direct, guard),
-    ...(store.probe && { probe: store.probe.bind(store) }),
-    ...(store.removeStaleUploads && { removeStaleUploads: store.removeStaleUploads.bind(store) }),
     get,
-    open: (key, signal, range) => store.open(key, signal, range),
-    list: (request, signal) => store.list(request, signal),
     delete: (key, signal) => guard(key, signal, () => store.delete(key, signal)),
     put: (key, body, signal) => guard(key, signal, () => store.put(key, body, signal)),
     createIfAbsent,
-    [Symbol.asyncDispose]: async () => {},
-  };
+  });
 }
 
 /** A signed upload counts only once the node has written its receipt. */
