@@ -268,8 +268,8 @@ test("a database that stops answering fails reads in time, turns health bad, and
   expect(catalog.health.ok).toBe(true);
   front.swallow();
   // Without their own time limits these calls would wait 31 s for the statement, or for all attempts of a write.
-  for (const read of [catalog.list({ prefix: "", after: "", limit: 9 }, neverAborted), catalog.find("a.git", neverAborted)]) {
-    const failure = await failureOf(read);
+  const reads = [catalog.list({ prefix: "", after: "", limit: 9 }, neverAborted), catalog.find("a.git", neverAborted)];
+  for (const failure of await Promise.all(reads.map((read) => failureOf(read)))) {
     expect(failure).toMatchObject({ code: "database_unavailable", fields: { afterMs: 2000 }, retryAfterMs: 1000 });
   }
   await expect(tasks.runTask("catalog_writer")).rejects.toMatchObject({ code: "database_unavailable" });
