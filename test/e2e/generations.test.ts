@@ -56,7 +56,7 @@ test("a force push that lost work is found in the history and undone, also after
     [2, "push", "ada"],
     [1, "create", ""],
   ]);
-  expect(history[1]?.refs).toEqual([{ name: "refs/heads/main", old: null, new: tip }]);
+  expect(history[1]?.refs).toEqual([{ name: "refs/heads/main", old: null, new: tip, forced: false }]);
   expect((await run("repo", "history", "a.git")).stdout).toContain(`main created at ${tip.slice(0, 10)}`);
 
   expect(await json("repo", "restore", "a.git", "--generation", "2")).toMatchObject({ generation: 4 });

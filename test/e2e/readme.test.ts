@@ -49,10 +49,15 @@ async function runCommand(command: string, cluster: ScratchCluster, first: Clust
     const found = args.map((arg) => (arg === "--config" ? "--data-dir" : arg === "gitaly.toml" ? first.dataDir : arg));
     return expect(await gitaly(found), command).toMatchObject({ code: 0, stderr: "" });
   }
+  const directoryFor = (store: string) => join(cluster.root, store.replace(/\W+/g, "-"));
+  if (args.includes("--from")) {
+    const found = args.map((arg, at) => (args[at - 1] === "--from" ? directoryFor(arg) : arg));
+    return expect(await gitaly([...found, "--addr", `http://${first.facts.grpc}`]), command).toMatchObject({ code: 0 });
+  }
   if (args[0] === "store") {
     // The page's source is the cluster's store here, and each of its targets a directory.
     const [, subcommand = "", , to = "", ...options] = args;
-    const stores = [join(first.dataDir, "objects"), join(cluster.root, to.replace(/\W+/g, "-"))];
+    const stores = [join(first.dataDir, "objects"), directoryFor(to)];
     return expect(await gitaly(["store", subcommand, ...stores, ...options]), command).toMatchObject({ code: 0 });
   }
   if (args[0] === "repo" && args[1] === "import") {

@@ -8,14 +8,14 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L1: a term never ends",
     theme: "leases",
-    seed: 8,
+    seed: 9,
     shows: staleRead,
     edits: [edit("leases/own-lease.ts", "elapsedSince(this.#renewedAt, clock) < this.#lease.termMs", "true")],
   },
   {
     title: "L1: only the monotonic clock ends a term",
     theme: "leases",
-    seed: 8,
+    seed: 11,
     shows: staleRead,
     edits: [edit("leases/instant.ts", "clock.now() - wallMs", "0")],
   },
@@ -50,7 +50,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L4: a writer does not wait after a revocation",
     theme: "leases",
-    seed: 9,
+    seed: 10,
     shows: staleRead,
     edits: [edit("leases/revocations.ts", "await this.#tasks.pause(clock.sleep(withDriftMargin(termMs), closing));", "")],
   },
@@ -71,7 +71,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L6: leases serve every read of the node",
     theme: "broken clocks",
-    seed: 21,
+    seed: 24,
     shows: staleRead,
     edits: [
       edit(
@@ -84,7 +84,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L6: a write is refused on its leased base alone",
     theme: "broken clocks",
-    seed: 26,
+    seed: 30,
     shows: /a write was refused on generation/,
     edits: [edit("commit/leased-reads.ts", "this.#verify(generation, lease, signal)", "Promise.resolve()")],
   },

@@ -22,7 +22,7 @@ export const notificationMutants: readonly Mutant[] = [
   {
     title: "the inference ends at the first ref that has its new value",
     theme: "upgrades",
-    seed: 5,
+    seed: 12,
     shows: /the hooks were not notified of .*topic.* at all/,
     edits: [edit(outbox, "inferred.size < commands.length", "inferred.size === 0")],
   },
