@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from "vitest";
-import { neverAborted, systemRandom } from "../../../../src/base/index.ts";
+import { CodedError, neverAborted, systemRandom } from "../../../../src/base/index.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { identifySource } from "../../../../src/storage/copy/claim-target.ts";
 import { activate } from "../../../../src/storage/copy/move-source.ts";
@@ -47,6 +47,17 @@ const activateStore = (store: MemoryObjectStore) => activate(scene.depsOn(store)
 const writesRecord = (op: string, key: string) => op === "create" && key.startsWith("repos/");
 
 describe("--move", () => {
+  test("an outage does not fail the background check, but a write once the last check is too old", async () => {
+    let isDown = false;
+    const node = await runNode(scene.source, stranger, () =>
+      isDown ? Promise.reject(new CodedError("store_unavailable", "the store is down")) : undefined,
+    );
+    isDown = true;
+    await node.check();
+    scene.nowMs += 5000;
+    await expect(node.fence.verify(neverAborted)).rejects.toMatchObject({ code: "store_unavailable" });
+  });
+
   test("the stored form of the mark is frozen", async () => {
     const [id, clusterId] = ["a".repeat(32), "b".repeat(32)];
     const stored = `moved ${id} to ${clusterId} file:///caf%C3%A9 two\n`;
@@ -200,6 +211,14 @@ describe("a node on a copy", () => {
     expect(await headIn(scene.target)).toBe("refs/heads/main");
   });
 
+  test("keeps passes away after another node on the copy has stopped", async () => {
+    await scene.copy();
+    const [stopped, running] = [await runNode(scene.target), await runNode(scene.target)];
+    await stopped.fence[Symbol.asyncDispose]();
+    scene.onSleep = running.check;
+    await expect(scene.copy()).rejects.toThrow("nodes serve the target");
+  });
+
   test("takes no writes once a pass has taken the copy back", async () => {
     await scene.copy();
     const paused = await runNode(scene.target);
@@ -228,6 +247,8 @@ describe("a node on a copy", () => {
     const [first, second] = [await runNode(scene.target), await runNode(scene.target)];
     await first.write();
     await second.write("other");
+    // Earlier releases know a served store only by its id.
+    expect((await readRecordedId(scene.target, neverAborted))?.id).toMatch(/^[0-9a-f]{32}$/);
     await expect(scene.copy()).rejects.toThrow("have served it");
     const restarted = await runNode(scene.target);
     const allowed = () => [first, second, restarted].flatMap(({ fence }) => [fence.allowsMaintenance, fence.allowsCollection]);
