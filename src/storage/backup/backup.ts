@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { type BackupReader, CodedError } from "../../base/index.ts";
 import { listAll, type ObjectStore, type StoreDeps } from "../../objectstore/index.ts";
 import { ifDamaged } from "../records/damage-error.ts";
@@ -94,9 +95,7 @@ export class Backup {
     if (!stream) return false;
     const { sizeBytes, body } = stream;
     if (sizeBytes <= maxBufferedBytes) {
-      const chunks: Uint8Array[] = [];
-      for await (const chunk of body) chunks.push(chunk);
-      const bytes = Buffer.concat(chunks);
+      const bytes = await buffer(body);
       if (digestOfBytes(bytes) !== sha256) return false;
       await store.put(toKey, bytes, signal);
       return true;

@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { CodedError, neverAborted } from "../../base/index.ts";
+import { CodedError, entryLimit, neverAborted } from "../../base/index.ts";
 import { type CreateResult, type DirectAccess, type ObjectStore, storeView } from "../../objectstore/index.ts";
 import { leasesPrefix, poolsPrefix, repositoriesPrefix } from "../records/keys.ts";
 import type { WriteFence } from "./write-fence.ts";
@@ -19,7 +19,7 @@ const maxUnsettledKeys = 10_000;
  */
 export function fencedStore(store: ObjectStore, fence: Fence): ObjectStore {
   // A writer reads such a key to learn whether its create-only write has succeeded.
-  const unsettled = new LRUCache<string, true>({ maxSize: maxUnsettledKeys, sizeCalculation: () => 1 });
+  const unsettled = new LRUCache<string, true>(entryLimit(maxUnsettledKeys));
   const isFenced = (key: string) => !unfencedPrefixes.some((prefix) => key.startsWith(prefix));
   const admit = async (key: string, signal: AbortSignal) => {
     await fence.verify(signal);

@@ -5,7 +5,7 @@ import { damageError, ifDamaged } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import { encodeRepositoryPath } from "../records/keys.ts";
 import { readableUpTo, type SlotReadDeps } from "../records/stored-slot.ts";
-import { noRefs } from "./ref-differences.ts";
+import { noRefs } from "./ref-diff.ts";
 
 /** One generation of a repository, with what its transaction did to the refs. */
 export interface HistoryEntry {

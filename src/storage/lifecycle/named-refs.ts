@@ -1,6 +1,6 @@
 import { type ByteString, CodedError, displayText } from "../../base/index.ts";
 import { initialHead, noSymbolicRefs, RefOverlay, type RefUpdate, refPrefixes, zeroOid } from "../../refs/index.ts";
-import { noRefs, type RefState, valueIn } from "./ref-differences.ts";
+import { noRefs, type RefState, valueIn } from "./ref-diff.ts";
 
 /**
  * The state of a repository, or of a new one, in which only the named refs are as in `restored`. A name may be short. Errors: `not_found`

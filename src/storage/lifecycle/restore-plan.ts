@@ -12,7 +12,7 @@ import { parseArtifactName } from "../records/keys.ts";
 import { needsUpgrade } from "../records/successor.ts";
 import { keptSettings } from "./kept-settings.ts";
 import { withNamedRefs } from "./named-refs.ts";
-import { noRefs, type RefDifferences, type RefState, refDifferences } from "./ref-differences.ts";
+import { noRefs, type RefDiff, type RefState, refDiff } from "./ref-diff.ts";
 
 /** What to restore. */
 export interface RestoreTarget {
@@ -31,7 +31,7 @@ export interface RestoreTarget {
 }
 
 /** What a restore changes. */
-export interface RestorePlan extends RefDifferences {
+export interface RestorePlan extends RefDiff {
   /** Whether the path has no repository now. */
   readonly createsRepository: boolean;
   /** Whether the newest record or its refs are unreadable, so that more may be lost than is listed. */
@@ -110,7 +110,7 @@ export async function prepareRestore(
     const known = live || path === earlier.path ? generation?.protectedBranches : [];
     const addedProtection = kept.protectedBranches.filter((pattern) => !known?.includes(pattern));
     const plan = async (own: AbortSignal) => ({
-      ...(await refDifferences(current, wanted, own)),
+      ...(await refDiff(current, wanted, own)),
       createsRepository: !live,
       isPastDamage,
       addedProtection,

@@ -16,7 +16,7 @@ import type { Content } from "../records/successor.ts";
 import { beginIncarnation } from "./begin-incarnation.ts";
 import type { ForkOptions } from "./fork.ts";
 import { keptSettings } from "./kept-settings.ts";
-import type { RefState } from "./ref-differences.ts";
+import type { RefState } from "./ref-diff.ts";
 import { removePastDamage } from "./remove-past-damage.ts";
 import { HeldStacks, missingPacks, prepareRestore, type RestorePlan, type RestoreStep, type RestoreTarget } from "./restore-plan.ts";
 

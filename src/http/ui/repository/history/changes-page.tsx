@@ -1,6 +1,6 @@
 import type { Child } from "hono/jsx";
 import { LRUCache } from "lru-cache";
-import { type ChangedRef, isLost, previewNote, uncomparedNote, undoOf } from "../../../../base/index.ts";
+import { type ChangedRef, entryLimit, isLost, previewNote, uncomparedNote, undoOf } from "../../../../base/index.ts";
 import { decodeText, type Move, MoveComparer } from "../../../../operations/read/index.ts";
 import { openForRead, type RepositoryChange, type RepositoryVersion } from "../../../../repository/index.ts";
 import type { WebRequest, WebResponse } from "../../../site/index.ts";
@@ -18,7 +18,7 @@ const pageSize = 50;
 const maxRefs = 10;
 /** For finding the force-pushes of one page. Any reader can request it, and a comparison may start git. */
 const comparisonLimits = { timeoutMs: 5000, maxComparisons: 100 };
-const knownMoves = new LRUCache<string, Move>({ maxSize: 20_000, sizeCalculation: () => 1 });
+const knownMoves = new LRUCache<string, Move>(entryLimit(20_000));
 
 const undoLabels = { complete: "Undo", partial: "Undo in part", preview: "Preview an undo" };
 

@@ -20,7 +20,7 @@ interface RestoredRef {
 }
 
 /** How two states differ. */
-export interface RefDifferences {
+export interface RefDiff {
   /** The deleted refs, then the moved and the created ones. Of each kind, at most `maxListed`. */
   readonly refs: readonly RestoredRef[];
   readonly counts: Readonly<Record<Kind, number>>;
@@ -39,7 +39,7 @@ export function noRefs(format: ObjectFormat): RefStack {
 }
 
 /** Compares a repository, or none, with a wanted state. Reads only the tables that they do not share, and takes constant memory. */
-export async function refDifferences(current: RefState | undefined, wanted: RefState, signal: AbortSignal): Promise<RefDifferences> {
+export async function refDiff(current: RefState | undefined, wanted: RefState, signal: AbortSignal): Promise<RefDiff> {
   const hash = createHash("sha256").update(current ? "live\n" : "none\n");
   const counts = { deleted: 0, moved: 0, created: 0 };
   const bytes = { ...counts };
