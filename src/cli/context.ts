@@ -99,6 +99,7 @@ export interface CliCheck {
   readonly name: string;
   readonly ok: boolean;
   readonly message: string;
+  readonly note?: boolean | undefined;
 }
 
 /** A database server that is the primary. */

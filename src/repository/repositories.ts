@@ -93,8 +93,10 @@ export interface StorageStatus {
 export interface RepositoryCheck {
   readonly name: string;
   readonly ok: boolean;
-  /** The problem and its remedy; empty if the check is ok. */
+  /** The problem and its remedy; if the check is ok, empty or what it found. */
   readonly message: string;
+  /** The check is ok, but its message needs an operator's attention. */
+  readonly note?: boolean;
 }
 
 /** How a version of a repository is opened. */

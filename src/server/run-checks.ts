@@ -21,6 +21,8 @@ export interface CheckResult {
   readonly ok: boolean;
   /** What the check found. If it failed: what is wrong and what to do about it. */
   readonly message: string;
+  /** The check is ok, but its message needs an operator's attention. */
+  readonly note?: boolean;
 }
 
 const parts = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics };

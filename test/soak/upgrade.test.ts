@@ -205,8 +205,10 @@ test(`beside ${unprotected.commit}, protection and revocation are refused, and a
   expect(await revoke()).toMatchObject({ write: false });
 
   await replace(cluster, 1, release, env);
-  const { checks } = await currentBuild.json<{ checks: object[] }>(["status", ...at(0)]);
-  expect(checks).toContainEqual({ name: "token_revocations", ok: false, message: expect.stringMatching(/accept revoked tokens.*: n1$/) });
+  await expect(currentBuild.json(["status", ...at(0)])).rejects.toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(/"token_revocations",\s+"ok": false,\s+"message": ".*accept revoked tokens.*: n1"/),
+  });
   expect(await cluster.nodes[0]?.stop()).toBe(0);
   const work = await workTree(join(cluster.root, "work"));
   const url = cluster.url(cluster.nodes[1] as ClusterNode, "a.git").replace("//", "//ci:password@");

@@ -1,6 +1,7 @@
+import { checkJson, exitCodeOf, formatCheck } from "../checks.ts";
 import { configInput } from "../config-options.ts";
 import type { CliCheck, CliContext } from "../context.ts";
-import { formatJson, plain } from "../output.ts";
+import { formatJson } from "../output.ts";
 
 /** Options of `check`: the configuration flags, and `json`. */
 export interface CheckOptions extends Readonly<Record<string, unknown>> {
@@ -12,15 +13,14 @@ export async function runCheck({ json, ...flags }: CheckOptions, context: CliCon
   const { deps, io } = context;
   const config = deps.loadConfig(configInput(flags, context));
   const results: CliCheck[] = [{ name: "configuration", ok: true, message: ignoredMessage(config.ignored) }];
-  const show = ({ name, ok, message }: CliCheck) =>
-    io.stdout(`${ok ? "ok  " : "FAIL"}  ${plain(name)}${message === "" ? "" : `: ${plain(message)}`}\n`);
+  const show = (check: CliCheck) => io.stdout(formatCheck(check));
   if (!json) results.forEach(show);
-  for await (const { name, ok, message } of deps.runChecks(config)) {
-    results.push({ name, ok, message });
-    if (!json) show({ name, ok, message });
+  for await (const check of deps.runChecks(config)) {
+    results.push(checkJson(check));
+    if (!json) show(check);
   }
   if (json) io.stdout(formatJson(results));
-  return results.every(({ ok }) => ok) ? 0 : 1;
+  return exitCodeOf(results);
 }
 
 function ignoredMessage(ignored: readonly string[]): string {

@@ -1,8 +1,9 @@
+import { checkJson, exitCodeOf, formatCheck } from "../checks.ts";
 import type { CliContext } from "../context.ts";
-import { formatBytes, formatJson, formatPairs, formatSeconds, plain } from "../output.ts";
+import { formatBytes, formatJson, formatPairs, formatSeconds } from "../output.ts";
 import { type AddrOptions, withClient } from "../with-client.ts";
 
-/** Prints the state of the queried node. */
+/** Prints the state of the queried node; 1 when one of its checks fails. */
 export async function runStatus(options: AddrOptions, context: CliContext): Promise<number> {
   const status = await withClient(options, context, (client, signal) => client.cluster.status({}, { signal }));
   const formatted = {
@@ -23,13 +24,13 @@ export async function runStatus(options: AddrOptions, context: CliContext): Prom
       room_bytes: Number(roomBytes),
       size_bytes: Number(sizeBytes),
     })),
-    checks: status.checks.map(({ name, ok, message }) => ({ name, ok, message })),
+    checks: status.checks.map(checkJson),
     standalone: status.standalone,
     storages: status.storages.map(({ name, httpUrl }) => ({ name, http: httpUrl })),
   };
   if (options.json) {
     context.io.stdout(formatJson(formatted));
-    return 0;
+    return exitCodeOf(formatted.checks);
   }
   const clusterPairs: [string, string | number][] = [
     ["cluster", formatted.cluster_id],
@@ -54,8 +55,6 @@ export async function runStatus(options: AddrOptions, context: CliContext): Prom
     ]),
   );
   if (formatted.checks.length > 0) context.io.stdout("\n");
-  for (const { name, ok, message } of formatted.checks) {
-    context.io.stdout(`${ok ? "ok  " : "FAIL"}  ${plain(name)}${message === "" ? "" : `: ${plain(message)}`}\n`);
-  }
-  return 0;
+  for (const check of formatted.checks) context.io.stdout(formatCheck(check));
+  return exitCodeOf(formatted.checks);
 }

@@ -7,6 +7,6 @@ import { runStatus } from "./handler.ts";
 /** `gitaly status` */
 export function addStatusCommand(parent: Command, submit: Submit): void {
   addAddrOptions(parent.command("status"))
-    .description("Show the state and health checks of one node")
+    .description("Show the state and health checks of one node; exit with 1 if a check fails")
     .action((options: AddrOptions) => submit((context) => runStatus(options, context)));
 }

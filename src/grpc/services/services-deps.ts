@@ -19,8 +19,10 @@ import type { RemoteName, RemoteRepository } from "./other-storage.ts";
 export interface NodeCheck {
   readonly name: string;
   readonly ok: boolean;
-  /** The problem and its remedy; empty if the check is ok. */
+  /** The problem and its remedy; if the check is ok, empty or what it found. */
   readonly message: string;
+  /** The check is ok, but its message needs an operator's attention. */
+  readonly note?: boolean;
 }
 
 /** The free space of a disk that the node writes to. */

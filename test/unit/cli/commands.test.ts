@@ -7,6 +7,7 @@ test("status shows the node's checks, for scripts and for people", async () => {
   const checks = [
     { name: "object store", ok: true, message: "" },
     { name: "database", ok: false, message: "set database.url" },
+    { name: "tls", ok: true, message: "expires soon", note: true },
   ];
   const connect = fakeConnect({ cluster: { status: async () => fakeStatus("a", { checks }) } });
   const json = await runFakeCli("status --json --addr grpc://10.0.0.1:9", { deps: { connect } });
@@ -31,8 +32,13 @@ test("status shows the node's checks, for scripts and for people", async () => {
   const people = await runFakeCli("status", { deps: { connect } });
   expect(people.stdout).toContain("up            1d 2h\n");
   expect(people.stdout).toContain("cache         1.5 KiB\ndisk data     1.0 MiB free of 4.0 MiB\n");
-  expect(people.stdout).toContain("ok    object store\nFAIL  database: set database.url\n");
-  expect(people.code).toBe(0);
+  expect(people.stdout).toContain("ok    object store\nFAIL  database: set database.url\nnote  tls: expires soon\n");
+  expect([people.code, json.code]).toEqual([1, 1]);
+});
+
+test.for(["status", "status --json"])("%s exits with 0 if there are only notes", async (command) => {
+  const status = async () => fakeStatus("a", { checks: [{ name: "tls", ok: true, message: "expires soon", note: true }] });
+  expect(await runFakeCli(command, { deps: { connect: fakeConnect({ cluster: { status } }) } })).toMatchObject({ code: 0 });
 });
 
 test("status of a node outside of a cluster names its storages instead of ring, store and database", async () => {

@@ -3,7 +3,7 @@ import { formatSize } from "../layout/format-size.ts";
 import { plainText } from "../layout/plain-text.ts";
 import { TableHead } from "../layout/table-head.tsx";
 import type { ClusterNode, ClusterSnapshot, DatabaseServer } from "./cluster-status.ts";
-import { checkSummaries, formatPercent, isGone, nodeState, pageOnNode, ringHealth } from "./cluster-texts.ts";
+import { type CheckSummary, checkSummaries, formatPercent, isGone, nodeState, pageOnNode, ringHealth } from "./cluster-texts.ts";
 
 /** The parts of the cluster page by id. Each is sent again when it changes. */
 export function clusterParts(snapshot: ClusterSnapshot) {
@@ -133,12 +133,12 @@ function Checks({ nodes }: { readonly nodes: readonly ClusterNode[] }): Child {
   return (
     <table class="list checks">
       <tbody>
-        {checkSummaries(nodes).map(({ name, nodes: all, failed, remarks }) => (
+        {checkSummaries(nodes).map((summary) => (
           <tr>
-            <th scope="row">{plainText(name).replaceAll("_", " ")}</th>
-            <td class={failed === 0 ? "good" : "bad"}>{failed === 0 ? `${all} of ${all} passing` : `${failed} of ${all} failing`}</td>
+            <th scope="row">{plainText(summary.name).replaceAll("_", " ")}</th>
+            <CheckOutcome {...summary} />
             <td>
-              {remarks.map(({ node, message }) => (
+              {summary.remarks.map(({ node, message }) => (
                 <div>
                   <b>{plainText(node)}</b> {plainText(message)}
                 </div>
@@ -149,6 +149,12 @@ function Checks({ nodes }: { readonly nodes: readonly ClusterNode[] }): Child {
       </tbody>
     </table>
   );
+}
+
+function CheckOutcome({ nodes, failed, notes }: CheckSummary): Child {
+  if (failed > 0) return <td class="bad">{`${failed} of ${nodes} failing`}</td>;
+  if (notes > 0) return <td class="warn">{`${notes} of ${nodes} with a note`}</td>;
+  return <td class="good">{`${nodes} of ${nodes} passing`}</td>;
 }
 
 function Database({ servers }: { readonly servers: readonly DatabaseServer[] | undefined }): Child {

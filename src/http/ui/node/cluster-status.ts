@@ -8,7 +8,7 @@ export interface NodeReport {
   /** Bytes of cached repositories, which it can fetch again. */
   readonly cacheBytes: number;
   readonly disks: readonly { readonly name: string; readonly roomBytes: number; readonly sizeBytes: number }[];
-  readonly checks: readonly { readonly name: string; readonly ok: boolean; readonly message: string }[];
+  readonly checks: readonly { readonly name: string; readonly ok: boolean; readonly message: string; readonly note?: boolean }[];
   /** The progress of its drain. Undefined if it is not draining. */
   readonly drain: { readonly step: string; readonly runningCalls: number } | undefined;
 }

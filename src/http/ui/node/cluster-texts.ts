@@ -63,11 +63,13 @@ export interface CheckSummary {
   readonly name: string;
   readonly nodes: number;
   readonly failed: number;
+  /** The nodes on which it is ok with a note. */
+  readonly notes: number;
   /** The nodes' messages about it. */
   readonly remarks: readonly { readonly node: string; readonly ok: boolean; readonly message: string }[];
 }
 
-/** The checks of all responding nodes, failing ones first. */
+/** The checks of all responding nodes, failing ones first, then those with notes. */
 export function checkSummaries(nodes: readonly ClusterNode[]): readonly CheckSummary[] {
   const all = nodes.flatMap(({ name: node, isResponding, report }) =>
     isResponding && report ? report.checks.map((check) => ({ node, ...check })) : [],
@@ -78,9 +80,11 @@ export function checkSummaries(nodes: readonly ClusterNode[]): readonly CheckSum
     const same = all.filter((check) => check.name === name);
     const remarks = same.filter(({ ok, message }) => !ok || message !== "").map(({ node, ok, message }) => ({ node, ok, message }));
     const failed = same.filter(({ ok }) => !ok).length;
-    return { name, nodes: failed > 0 ? responding : same.length, failed, remarks };
+    const notes = same.filter(({ ok, note }) => ok && note).length;
+    return { name, nodes: failed + notes > 0 ? responding : same.length, failed, notes, remarks };
   });
-  return [...summaries.filter(({ failed }) => failed > 0), ...summaries.filter(({ failed }) => failed === 0)];
+  const rank = ({ failed, notes }: CheckSummary) => (failed > 0 ? 2 : Math.sign(notes));
+  return summaries.sort((a, b) => rank(b) - rank(a));
 }
 
 /** Formats a fraction, for example "33 %". */

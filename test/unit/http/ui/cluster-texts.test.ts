@@ -58,8 +58,8 @@ test("checks are counted over the nodes that answer, those that fail first", () 
     clusterNode("c", { isResponding: false, report: nodeReport({ checks: [bad] }) }),
   ];
   expect(checkSummaries(nodes)).toEqual([
-    { name: "object_storage", nodes: 2, failed: 1, remarks: [{ node: "b", ok: false, message: "the bucket is gone" }] },
-    { name: "cache", nodes: 2, failed: 0, remarks: [] },
+    { name: "object_storage", nodes: 2, failed: 1, notes: 0, remarks: [{ node: "b", ok: false, message: "the bucket is gone" }] },
+    { name: "cache", nodes: 2, failed: 0, notes: 0, remarks: [] },
   ]);
 });
 

@@ -7,12 +7,16 @@ export interface _gitaly_gossip_v1_StatusResponse_Check {
   'name'?: (string);
   'ok'?: (boolean);
   'message'?: (string);
+  'note'?: (boolean);
+  '_note'?: "note";
 }
 
 export interface _gitaly_gossip_v1_StatusResponse_Check__Output {
   'name': (string);
   'ok': (boolean);
   'message': (string);
+  'note'?: (boolean);
+  '_note'?: "note";
 }
 
 export interface _gitaly_gossip_v1_StatusResponse_Disk {
