@@ -1,8 +1,8 @@
 import { grpcUrl, hostPort } from "../base/index.ts";
 import { isWildcard } from "./addresses.ts";
 import type { Config, ListenAddress } from "./config.ts";
-import { loadConfig } from "./load-config.ts";
-import type { ConfigInput } from "./merge.ts";
+import { validatedConfig } from "./load-config.ts";
+import { type ConfigInput, mergeSources } from "./merge.ts";
 
 /** What a command needs to call the node that a configuration describes, on that node's host. */
 export interface ClientConfig {
@@ -17,7 +17,11 @@ export interface ClientConfig {
 /** Reads the node's configuration as a client. Errors: those of `loadConfig`. */
 export function loadClientConfig(input: Omit<ConfigInput, "flags">): ClientConfig {
   // The node may get its --insecure on the command line.
-  const config = loadConfig({ ...input, flags: { insecure: true } });
+  const merged = mergeSources({ ...input, flags: { insecure: true } });
+  // A client never sends the second token, so it keeps working while that file is unreadable or being replaced.
+  const settings = new Map([...merged.settings].filter(([key]) => key !== "auth.second_token"));
+  const problems = merged.problems.filter(({ name }) => !/auth.second_token/i.test(name));
+  const config = validatedConfig({ ...merged, settings, problems }, input.cwd);
   const { caPath, clientCaPath } = config.tls;
   // The user may lack permission to read the node's key, and needs it only for mutual TLS.
   const { certificatePath, keyPath } = clientCaPath === undefined ? { certificatePath: undefined, keyPath: undefined } : config.tls;

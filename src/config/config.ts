@@ -85,6 +85,8 @@ export interface Config {
   readonly auth: {
     /** The shared secret for gRPC authentication. Undefined disables authentication. */
     readonly token: string | undefined;
+    /** Accepted wherever `token` is, but never sent. For rotations. */
+    readonly secondToken?: string | undefined;
     /** Requests that fail authentication are counted but allowed. */
     readonly transitioning: boolean;
   };

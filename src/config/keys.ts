@@ -129,6 +129,14 @@ export const keys = {
     { flag: "token-file", unset: "gRPC is unauthenticated" },
   ),
   "auth.token_file": key("path", text(), "File that contains `auth.token`.", undefined, { unset: "none" }),
+  "auth.second_token": key(
+    "secret",
+    sharedSecret,
+    "Accepted wherever `auth.token` is, but never sent. It holds the new token, then the old one, during a rotation.",
+    undefined,
+    { unset: "none" },
+  ),
+  "auth.second_token_file": key("path", text(), "File that contains `auth.second_token`.", undefined, { unset: "none" }),
   "auth.transitioning": key("boolean", flag, "Requests that fail authentication are counted but allowed.", false),
 
   ...tlsKeys,

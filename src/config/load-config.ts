@@ -37,9 +37,13 @@ export interface LoadedConfig extends Config {
  * Errors: `bad_config` or `not_built_yet`, with every problem of every source in the field `problems`.
  */
 export function loadConfig(input: ConfigInput): LoadedConfig {
-  const merged = mergeSources(input);
-  const config = merged.problems.length === 0 ? build(merged, input.cwd) : undefined;
-  const problems = [...merged.problems, ...crossValidate(merged, input.cwd)];
+  return validatedConfig(mergeSources(input), input.cwd);
+}
+
+/** The configuration of merged sources. Errors: those of {@link loadConfig}. */
+export function validatedConfig(merged: Merged, cwd: string): LoadedConfig {
+  const config = merged.problems.length === 0 ? build(merged, cwd) : undefined;
+  const problems = [...merged.problems, ...crossValidate(merged, cwd)];
   if (!config || problems.length > 0) throw configError(problems);
   return deepFreeze(config);
 }
@@ -68,7 +72,7 @@ export function build(merged: Merged, cwd: string): LoadedConfig {
     readyFile: path("ready_file"),
     processes: value("processes"),
     insecure: value("insecure"),
-    auth: { token: value("auth.token"), transitioning: value("auth.transitioning") },
+    auth: { token: value("auth.token"), secondToken: value("auth.second_token"), transitioning: value("auth.transitioning") },
     tls: tlsConfig(value, path),
     cluster: clusterConfig(value),
     objectStorage: {
@@ -177,9 +181,24 @@ function hasPort(address: unknown): boolean {
 /** Finds problems that involve more than one key. */
 export function crossValidate(merged: Merged, cwd: string): Problem[] {
   const at = (key: KeyName, message: string) => problemAt(merged, key, message);
-  const always = [...checkListeners(merged), ...tlsProblems(merged, at), ...httpAccessProblems(merged, at), ...gitlabProblems(merged, at)];
+  const always = [
+    ...checkListeners(merged),
+    ...checkSecondToken(merged),
+    ...tlsProblems(merged, at),
+    ...httpAccessProblems(merged, at),
+    ...gitlabProblems(merged, at),
+  ];
   if (isStandalone(merged)) return [...always, ...storageProblems(merged, cwd, at)];
   return [...always, ...checkProcesses(merged), ...checkGossip(merged), ...checkDatabase(merged)];
+}
+
+export function checkSecondToken(merged: Merged): Problem[] {
+  const [first, second] = (["auth.token", "auth.second_token"] as const).map((key) => merged.settings.get(key)?.value);
+  if (typeof second !== "string") return [];
+  const problem = (message: string) => [problemAt(merged, "auth.second_token", message)];
+  if (first === undefined) return problem("needs auth.token, without which nobody is authenticated");
+  if (second.trim() === "") return problem("must not be blank");
+  return second === first ? problem("equals auth.token; during a rotation one is the old token and the other the new one") : [];
 }
 
 /** A redirect must lead to one process, and an advertised URL or port is the same for all of them. */

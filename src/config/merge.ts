@@ -65,9 +65,9 @@ export function mergeSources(input: ConfigInput): Merged {
   const settings = new Map<KeyName, Setting>();
   const candidates = [
     ...defaults(),
-    ...withTokenFileRead(fromFile(input, problems, ignored), input, problems),
+    ...withTokenFilesRead(fromFile(input, problems, ignored), input, problems),
     ...fromGitLabEnv(input),
-    ...withTokenFileRead(fromEnv(input, problems, ignored), input, problems),
+    ...withTokenFilesRead(fromEnv(input, problems, ignored), input, problems),
     ...fromFlags(input, problems),
   ];
   for (const candidate of candidates) {
@@ -137,16 +137,19 @@ function fromFile(input: ConfigInput, problems: Problem[], ignored: string[]): C
   });
 }
 
-/** Replaces `auth.token_file` of one source by the `auth.token` in that file. */
-function withTokenFileRead(candidates: readonly Candidate[], input: ConfigInput, problems: Problem[]): Candidate[] {
+const tokenOfFile: Partial<Record<KeyName, KeyName>> = { "auth.token_file": "auth.token", "auth.second_token_file": "auth.second_token" };
+
+/** Replaces each token file of one source by the token in that file. */
+function withTokenFilesRead(candidates: readonly Candidate[], input: ConfigInput, problems: Problem[]): Candidate[] {
   return candidates.flatMap((candidate): Candidate[] => {
-    const { key, where, name, raw } = candidate;
-    if (key !== "auth.token_file" || typeof raw !== "string") return [candidate];
-    if (candidates.some((other) => other.key === "auth.token")) {
-      problems.push({ code: "bad_config", where, name, message: "contradicts auth.token; give one of them" });
+    const { where, name, raw } = candidate;
+    const key = tokenOfFile[candidate.key];
+    if (key === undefined || typeof raw !== "string") return [candidate];
+    if (candidates.some((other) => other.key === key)) {
+      problems.push({ code: "bad_config", where, name, message: `contradicts ${key}; give one of them` });
     }
     const text = readNamed(input, { where, name }, raw, problems);
-    return text === undefined ? [] : [{ ...candidate, key: "auth.token", raw: withoutLineEnd(text) }];
+    return text === undefined ? [] : [{ ...candidate, key, raw: withoutLineEnd(text) }];
   });
 }
 

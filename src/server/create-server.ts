@@ -20,7 +20,7 @@ import { NodeTls } from "../network/index.ts";
 import { openObjectStore } from "../objectstore/index.ts";
 import { createLogger, createMetrics, type Logger, type Metrics, type MetricsRegistry, openTracer } from "../observability/index.ts";
 import { FileAuditLog } from "../policy/audit/index.ts";
-import { secretForms } from "../policy/auth/index.ts";
+import { acceptedTokens, secretForms } from "../policy/auth/index.ts";
 import { TaskMonitor } from "../tasks/index.ts";
 import { checkStorages } from "./check-storages.ts";
 import { CloseStack, dispose, disposeAsync } from "./close-stack.ts";
@@ -202,7 +202,7 @@ async function openParts(config: Config, identity: Identity, environment: Enviro
 function openAuditLog(config: Config, node: string, deps: Pick<NodeParts, "clock" | "logger" | "metrics">): FileAuditLog | undefined {
   const { file, log } = config.audit;
   if (file === undefined && !log) return undefined;
-  const secrets = config.auth.token === undefined ? [] : secretForms(config.auth.token);
+  const secrets = acceptedTokens(config.auth).flatMap(secretForms);
   return new FileAuditLog({ file, log, node, secrets }, deps);
 }
 

@@ -7,7 +7,7 @@ import { defaultGitOptions } from "../git/index.ts";
 import { type DrainProgress, nodeStarting, type ServicesDeps } from "../grpc/services/index.ts";
 import type { LfsService } from "../lfs/index.ts";
 import { createMetrics } from "../observability/index.ts";
-import { HttpAccess, type HttpAccessDeps, postJson, RepositoryTokens } from "../policy/auth/index.ts";
+import { acceptedTokens, HttpAccess, type HttpAccessDeps, postJson, RepositoryTokens } from "../policy/auth/index.ts";
 import { CallLimits } from "../policy/limits/index.ts";
 import { createGitSessions, createSmartHttp } from "../repository/index.ts";
 import { disposeAsync } from "./close-stack.ts";
@@ -42,7 +42,7 @@ export async function openServices(
   const limits = new CallLimits(config.limits, { clock, metrics });
   const revocations = () => (standalone ? undefined : started().revocations) ?? refuseTokens();
   const tokens = new RepositoryTokens(config.httpAccess.tokenKeys, { clock, random, revocations });
-  const httpAccess = await openHttpAccess(config, { clock, random, logger, tokens });
+  const httpAccess = await openHttpAccess(config, { clock, random, logger, metrics, tokens });
   const cacheBytes = () => mode.presence?.cacheBytes ?? 0;
   const disks = new DiskWatch(disksOf(config, dataDir), { clock, random, logger, metrics, tasks, cacheBytes });
   closing.use("disk watch", disks, disposeAsync);
@@ -105,11 +105,12 @@ function refuseTokens(): never {
 /** Opens the access control of the HTTP listener. Errors: `bad_config` if the password file cannot be read. */
 export function openHttpAccess(config: Config, deps: Omit<HttpAccessDeps, "post">): Promise<HttpAccess> {
   const { http, https, advertiseHost, advertiseHttp, httpAccess, auth } = config;
-  const { clock, random, logger, tokens } = deps;
   const advertised = [https?.host, advertiseHost, advertiseHttp && new URL(advertiseHttp).hostname].filter((name) => name !== undefined);
   const names = [hostname(), http.host, ...advertised, ...httpAccess.names];
-  const relayKeys = [...(auth.token === undefined ? [] : [auth.token]), ...httpAccess.tokenKeys];
-  return HttpAccess.open({ names, auth: httpAccess.auth, relayKeys }, { clock, random, logger, tokens, post: postJson });
+  const relayKeys = [...acceptedTokens(auth), ...httpAccess.tokenKeys];
+  // A program can give HTTP a secret of its own, which the tokens of gRPC do not replace.
+  const secondSecret = httpAccess.auth?.method === "token" && httpAccess.auth.secret === auth.token ? auth.secondToken : undefined;
+  return HttpAccess.open({ names, auth: httpAccess.auth, secondSecret, relayKeys }, { ...deps, post: postJson });
 }
 
 /** Opens the sink of server-side backups, or returns why the URL is unusable: the node serves without one. */

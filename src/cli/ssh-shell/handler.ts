@@ -1,4 +1,5 @@
-import { sharedAbortController } from "../../base/index.ts";
+import { CodedError, sharedAbortController } from "../../base/index.ts";
+import { isTokenRefusal } from "../../policy/auth/index.ts";
 import type { CliClient } from "../client.ts";
 import type { CliContext, CliIo } from "../context.ts";
 import { plain } from "../output.ts";
@@ -19,8 +20,24 @@ interface Message {
   readonly exitStatus?: { readonly value: number } | null;
 }
 
+const tokenHint =
+  "your key is fine. The server's operator must let ssh-shell read the node's current auth.token: " +
+  "in authorized_keys, give --token-file the node's own auth.token_file, or set GITALY_CONFIG_FILE to the node's configuration";
+
 /** Proxies the SSH client's git command to the node, and returns git's exit status. */
 export async function runSshShell(options: SshShellOptions, context: CliContext): Promise<number> {
+  try {
+    return await serveCommand(options, context);
+  } catch (error) {
+    if (!CodedError.is(error, "unauthenticated") && !CodedError.is(error, "permission_denied")) throw error;
+    // The usual hints address whoever has typed the command. Here the reader is a user of git, who has no token.
+    const text = isTokenRefusal(error) ? `the node refuses the token of ssh-shell\nhint: ${tokenHint}` : plain(error.message);
+    context.io.stderr(`gitaly: ${text}\n`);
+    return 1;
+  }
+}
+
+async function serveCommand(options: SshShellOptions, context: CliContext): Promise<number> {
   const { io } = context;
   const line = io.env["SSH_ORIGINAL_COMMAND"] ?? "";
   const lfsCommand = parseLfsCommand(line);

@@ -2,7 +2,7 @@ import { CodedError } from "../../base/index.ts";
 import type { Config } from "../config.ts";
 import type { KeySpec } from "../key-spec.ts";
 import { type KeyName, keys } from "../keys.ts";
-import { build, checkListeners, crossValidate, deepFreeze } from "../load-config.ts";
+import { build, checkListeners, checkSecondToken, crossValidate, deepFreeze } from "../load-config.ts";
 import { type Merged, mergeSources } from "../merge.ts";
 import { withPathsExpanded } from "../paths.ts";
 import type { Problem } from "../problems.ts";
@@ -41,7 +41,9 @@ export function completeConfig(config: ServerConfig, cwd: string): Config {
   const { ignored: _ignored, ...built } = build(merged, cwd);
   // Programs that list every field were written for 0.1.0, which validated nothing. Only an unauthenticated listener is worth breaking
   // them.
-  const problems = isComplete ? checkListeners(merged) : [...crossValidate(merged, cwd), ...fieldProblems(given, fields, built, "")];
+  const problems = isComplete
+    ? [...checkListeners(merged), ...checkSecondToken(merged)]
+    : [...crossValidate(merged, cwd), ...fieldProblems(given, fields, built, "")];
   if (problems.length > 0) throw badConfigError(problems);
   return overlay(given, fields, deepFreeze(built), "") as Config;
 }

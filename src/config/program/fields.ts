@@ -14,6 +14,7 @@ const irregular: Partial<Record<KeyName, string | null>> = {
   advertise_http_port: "advertisePorts.http",
   advertise_gossip_port: "advertisePorts.gossip",
   "auth.token_file": null,
+  "auth.second_token_file": null,
   storage: "storages",
   "cluster.enabled": null,
   "cluster.join_addrs": "joinAddrs",

@@ -11,6 +11,8 @@ export interface HttpAccessOptions {
   readonly names: readonly string[];
   /** Undefined disables authentication and authorization. */
   readonly auth: HttpAuth | undefined;
+  /** Accepted beside the secret of the method `token`. */
+  readonly secondSecret?: string | undefined;
   /** Secrets shared by all nodes of the cluster. With them, a node trusts the principals that another has authenticated. */
   readonly relayKeys: readonly string[];
 }
@@ -48,7 +50,7 @@ export class HttpAccess {
 
   /** Errors: `bad_config` if the password file cannot be read. */
   static async open(options: HttpAccessOptions, deps: HttpAccessDeps): Promise<HttpAccess> {
-    return new HttpAccess(options, deps, options.auth && (await openHttpAuthenticator(options.auth, deps)));
+    return new HttpAccess(options, deps, options.auth && (await openHttpAuthenticator(options.auth, options.secondSecret, deps)));
   }
 
   /** Whether authentication is enabled. */

@@ -1,4 +1,4 @@
-export { createGrpcAccess, type GrpcAccess } from "./grpc-access.ts";
+export { createGrpcAccess, type GrpcAccess, isTokenRefusal } from "./grpc-access.ts";
 export { grpcToken, wrongSignature } from "./grpc-token.ts";
 export { HttpAccess, type HttpAccessDeps } from "./http-access.ts";
 export { type Operation, type Principal, readCredentials } from "./http-authenticator.ts";
@@ -16,4 +16,4 @@ export { relayHeader } from "./http-relay-credentials.ts";
 export { RepositoryTokens, type TokenRevocations } from "./http-repository-tokens.ts";
 export { webhookSignature } from "./http-webhook.ts";
 export type { HttpAuth } from "./open-http-authenticator.ts";
-export { secretForms } from "./shared-secret.ts";
+export { acceptedTokens, secretForms } from "./shared-secret.ts";

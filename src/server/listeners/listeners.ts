@@ -127,7 +127,7 @@ export class Listeners implements ListenerFacts {
 function createGrpc(config: Config, { parts, services, pipeline, spread }: ListenersDeps): Promise<RpcServer> {
   const { clock, random, logger, metrics, tracer, tls, status } = parts;
   const { limits, httpAccess } = services;
-  const { token, transitioning } = config.auth;
+  const { token } = config.auth;
   const served = createServices(services);
   warnOfUnusedLimits(config.limits, served, logger);
   return createRpcServer(
@@ -141,7 +141,7 @@ function createGrpc(config: Config, { parts, services, pipeline, spread }: Liste
       logger,
       metrics,
       tracer,
-      access: token === undefined ? undefined : createGrpcAccess({ token, transitioning }, { clock, metrics }),
+      access: token === undefined ? undefined : createGrpcAccess({ ...config.auth, token }, { clock, metrics }),
       memory: services.memory,
       services: served,
       tls: tls.forCalls,

@@ -6,6 +6,8 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { until } from "../../support/base/until.ts";
+import { entryPoints } from "../../support/policy/entry-points.ts";
+import { basic } from "../../support/policy/http-users.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 let nodes: ServerFixture;
@@ -114,4 +116,59 @@ test.each<[string, Env[]]>([
     known = secret;
   }
   expect(failures).toEqual([]);
+});
+
+test("at every moment of a rotation, each node admits and relays its two tokens, and nothing else", async () => {
+  const steps = [["old"], ["old", "new"], ["new", "old"], ["new"]];
+  const start = async (name: string, tokens: string[], peer?: ServerNode) => {
+    const [first = "", second = ""] = tokens;
+    const env = { ...token(first), GITALY_AUTH_SECOND_TOKEN: second, GITALY_ROUTING_UNAWARE_CLIENTS: "relay" };
+    return { name, tokens, node: await ready(name, env, peer && grpc(peer)) };
+  };
+  let a = await start("n1", ["old"]);
+  let b = await start("n2", ["old"], a.node);
+  await together("old", a.node, b.node);
+  const owned = new Map<string, string>();
+  {
+    await using client = new GitalyClient({ addresses: grpc(a.node), token: "old" });
+    for (let i = 0; owned.size < 2; i++) {
+      const repository = { storageName: "default", relativePath: `${i}.git` };
+      const owner = (await client.cluster.route({ repository })).owners[0]?.name ?? "";
+      if (owned.has(owner)) continue;
+      await client.repository.createRepository({ repository });
+      owned.set(owner, repository.relativePath);
+    }
+  }
+  const metricsStatus = async ({ server }: ServerNode, secret?: string) => {
+    const response = await fetch(`http://${server.info.http}/metrics`, { headers: secret ? { authorization: basic("x", secret) } : {} });
+    await response.body?.cancel();
+    return response.status;
+  };
+
+  for (const tokens of steps.flatMap((step, i) => (i === 0 ? [] : [step, step]))) {
+    await a.node.server.drain();
+    [a, b] = [b, await start(a.name, tokens, b.node)];
+    await together(tokens[0] ?? "", a.node, b.node);
+    for (const [entry, owner] of [
+      [a, b],
+      [b, a],
+    ] as const) {
+      const { info } = owner.node.server;
+      for (const secret of ["old", "new", "other", undefined]) {
+        const isAccepted = entry.tokens.includes(secret ?? "");
+        const attempt = { node: entry.node.server.info, path: owned.get(info.node) ?? "", user: "x", secret, branch: "", oid: "" };
+        const seen: unknown[] = [await metricsStatus(entry.node, secret)];
+        for (const { name, read } of entryPoints.filter(({ name }) => ["gRPC", "SSH", "git over HTTP"].includes(name))) {
+          const { status, headers } = await read(attempt);
+          seen.push(isAccepted ? [name, status, headers["gitaly-node"]] : status);
+        }
+        const refusal = secret === undefined ? "UNAUTHENTICATED" : "PERMISSION_DENIED";
+        const served = [200, ["gRPC", "OK", info.node], ["SSH", "OK", info.node], ["git over HTTP", 200, info.node]];
+        expect(seen, `${secret} at (${entry.tokens}) for (${owner.tokens})`).toEqual(isAccepted ? served : [401, refusal, refusal, 401]);
+      }
+    }
+    const counted = (await b.node.metrics()).match(/^gitaly_second_token_requests_total.*/gm)?.sort() ?? [];
+    const series = [expect.stringMatching(/protocol="grpc"} [1-9]/), 'gitaly_second_token_requests_total{protocol="http"} 2'];
+    expect(counted).toEqual(tokens.length === 2 ? series : []);
+  }
 });

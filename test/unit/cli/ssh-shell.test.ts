@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { CodedError } from "../../../src/base/index.ts";
 import { parseGitCommand, parseLfsCommand } from "../../../src/cli/ssh-shell/git-command.ts";
 import { runFakeCli } from "../../support/cli/fake-cli.ts";
 import { fakeConnect } from "../../support/cli/fake-cluster.ts";
@@ -77,4 +78,18 @@ test("the node hears who the user is, what git says, and where from; the exit st
 test("whoever wants a shell gets a sentence", async () => {
   const { code, stderr } = await runFakeCli("ssh-shell --user ada");
   expect([code, stderr]).toEqual([1, expect.stringContaining("hello ada")]);
+});
+
+test.each([
+  [new CodedError("unauthenticated", "authentication required"), /refuses the token of ssh-shell\nhint: .*GITALY_CONFIG_FILE/],
+  [
+    new CodedError("permission_denied", "permission denied: wrong hmac signature"),
+    /refuses the token of ssh-shell\nhint: .*auth\.token_file/,
+  ],
+  [new CodedError("permission_denied", "the node does not know this user"), /^gitaly: the node does not know this user\n$/],
+])("the user learns whether the token or the user is refused: %s", async (error, text) => {
+  const connect = fakeConnect({ cluster: { authenticateLargeFiles: () => Promise.reject(error) } });
+  const env = { SSH_ORIGINAL_COMMAND: "git-lfs-authenticate a.git upload" };
+  const { code, stderr } = await runFakeCli("ssh-shell --user ada", { deps: { connect }, env });
+  expect([code, stderr]).toEqual([1, expect.stringMatching(text)]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type ConfigInput, loadConfig, showConfig } from "../../../src/config/index.ts";
+import { type ConfigInput, completeConfig, loadClientConfig, loadConfig, showConfig } from "../../../src/config/index.ts";
 import { configInput, problemsOf } from "../../support/config/config-input.ts";
 
 const secret = "geheim, u:p@h";
@@ -58,4 +58,36 @@ test("with a token that is asked for, gRPC and HTTP may listen beyond loopback, 
   ]);
   const gossip = { "gossip-addr": "0.0.0.0:1" };
   expect(problemsOf(() => loadConfig(input({ flags: gossip, env })))).toEqual([expect.stringContaining("--insecure")]);
+});
+
+const rotating = "[auth]\ntoken = 'a'\nsecond_token_file = '/second'";
+
+test("the second token comes from its file, and config show masks it", () => {
+  const given = input({ toml: rotating }, { "/second": `${secret}\n` });
+  expect(loadConfig(given).auth).toEqual({ token: "a", secondToken: secret, transitioning: false });
+  expect(showConfig(given).toml).toContain('second_token = "***"');
+  expect(JSON.stringify(showConfig(given).settings.map(({ value }) => String(value)))).not.toContain("geheim");
+});
+
+test.each([
+  ["second_token = 'b'", "needs auth.token"],
+  ["token = ''\nsecond_token = 'b'", "needs auth.token"],
+  ["token = 'a'\nsecond_token = ''", "must not be empty"],
+  ["token = 'a'\nsecond_token = ' '", "must not be blank"],
+  ["token = 'a'\nsecond_token = 'a'", "equals auth.token"],
+  ["token = 'a'\nsecond_token = 'b'\nsecond_token_file = '/second'", "contradicts auth.second_token"],
+  ["token = 'a'\nsecond_token_file = '/missing'", "cannot read /missing"],
+])("%j is refused: %s", (auth, message) => {
+  const given = input({ toml: `[auth]\n${auth}` }, { "/second": "c" });
+  expect(problemsOf(() => loadConfig(given))).toEqual([expect.stringContaining(message)]);
+});
+
+test("a program's second token needs a first, also in a complete configuration", () => {
+  const auth = { token: undefined, secondToken: "b", transitioning: false };
+  for (const rest of [{}, completeConfig({}, "/")]) expect(() => completeConfig({ ...rest, auth }, "/")).toThrow(/needs auth.token/);
+});
+
+test("a command sends the first token, and does not need the file of the second", () => {
+  const env = { GITALY_CONFIG_FILE: "/node.toml" };
+  expect(loadClientConfig(input({ env }, { "/node.toml": rotating })).token).toBe("a");
 });

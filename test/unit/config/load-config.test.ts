@@ -101,6 +101,7 @@ const settings: readonly [key: string, toml: string, env: string, path: string, 
   ["processes", "4", "4", "processes", 4],
   ["insecure", "true", "1", "insecure", true],
   ["auth.token", '"a secret, with a comma"', "a secret, with a comma", "auth.token", "a secret, with a comma"],
+  ["auth.second_token", '"another"', "another", "auth.secondToken", "another"],
   ["auth.transitioning", "true", "true", "auth.transitioning", true],
   ["drain_linger", '"1m30s"', "1m30s", "drainLingerMs", 90_000],
   ["graceful_restart_timeout", '"500ms"', "500ms", "gracefulRestartTimeoutMs", 500],
@@ -183,6 +184,7 @@ test.each(settings)("%s = %s is read from the file and from the environment", (k
   // Some keys need another one.
   const others: Record<string, Record<string, string>> = {
     "database.replicas": { GITALY_DATABASE_URL: "postgres://p" },
+    "auth.second_token": { GITALY_AUTH_TOKEN: "first" },
     "cluster.encryption": { GITALY_CLUSTER_ENCRYPTION_KEYS: key16 },
   };
   const beside = { env: others[key] ?? {} };
@@ -192,7 +194,7 @@ test.each(settings)("%s = %s is read from the file and from the environment", (k
 
 test("the table above names every key but tables and those of the parts that have tests of their own", () => {
   const others =
-    /^(audit|backup|cgroups|database|gitlab|hooks|http|https_addr|pack_objects_limiting|tls|tls_listen_addr|tracing)(\.(?!url$|replicas$)|$)|^auth\.token_file|^gitlab|^hooks|^git\.(?!bin)/;
+    /^(audit|backup|cgroups|database|gitlab|hooks|http|https_addr|pack_objects_limiting|tls|tls_listen_addr|tracing)(\.(?!url$|replicas$)|$)|^auth\..*token_file|^gitlab|^hooks|^git\.(?!bin)/;
   const named = Object.entries(keys).flatMap(([key, { kind }]) => (kind === "tables" || others.test(key) ? [] : [key]));
   expect(new Set(settings.map(([key]) => key))).toEqual(new Set(named));
 });

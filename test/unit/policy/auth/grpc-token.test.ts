@@ -73,3 +73,10 @@ test("a relayed call is signed with the caller's form of the secret", () => {
   );
   for (const form of ["a ", "a"]) expect(access.tokenToRelay(grpcToken(form, 0))).toBe(grpcToken(form, nowMs));
 });
+
+test("a call with the second token is relayed with the first, and expires like any other", () => {
+  const deps = { clock: { ...systemClock, now: () => nowMs }, metrics: noMetrics };
+  const access = createGrpcAccess({ token: "new", secondToken: "old", transitioning: false }, deps);
+  expect(access.tokenToRelay(grpcToken("old", nowMs))).toBe(grpcToken("new", nowMs));
+  expect(access.refusalOf(grpcToken("old", nowMs - 31_000))?.message).toBe("permission denied: token has expired");
+});

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../../src/base/index.ts";
-import { silentLogger } from "../../../../src/observability/index.ts";
+import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
 import { HttpAccess } from "../../../../src/policy/auth/index.ts";
 import { openAccess } from "../../../support/policy/http-users.ts";
 import { repositoryTokens } from "../../../support/policy/repository-tokens.ts";
@@ -9,8 +9,8 @@ test("a token that somebody gives for a user's name as well is not kept as a nam
   const tokens = repositoryTokens(["the key that signs tokens"], systemClock);
   const post = () => Promise.reject(new Error("not needed"));
   const access = await HttpAccess.open(
-    { names: [], auth: { method: "token", secret: "the secret" }, relayKeys: [] },
-    { tokens, post, clock: systemClock, random: systemRandom, logger: silentLogger },
+    { names: [], auth: { method: "token", secret: "the secret" }, secondSecret: "the next", relayKeys: [] },
+    { tokens, post, clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics },
   );
   const userOf = async (user: string, password: string) => {
     const authorization = `Basic ${Buffer.from(`${user}:${password}`).toString("base64")}`;
@@ -18,6 +18,7 @@ test("a token that somebody gives for a user's name as well is not kept as a nam
   };
   const token = tokens.create({ repositoryId: "1", write: false, expiresAtMs: systemClock.now() + 60_000 });
   expect([await userOf("ann", "the secret"), await userOf("the secret", "the secret")]).toEqual(["ann", ""]);
+  expect([await userOf("the next", "the secret"), await userOf("the secret", "the next")]).toEqual(["", ""]);
   expect([await userOf("ci", token), await userOf(token, token)]).toEqual(["token:ci", "token:"]);
 });
 
