@@ -2,6 +2,7 @@ export { copyHolders } from "./copy-holders.ts";
 export { CacheWatch } from "./health/cache-watch.ts";
 export { StoreWatch } from "./health/store-watch.ts";
 export { Withdrawal } from "./health/withdrawal.ts";
+export { AddressRecords } from "./joining/address-records.ts";
 export { checkSourceStopped } from "./joining/check-source-stopped.ts";
 export { JoinLoop } from "./joining/join-loop.ts";
 export { type BoundSchemes, checkNotOnLoopback, isMember, isMemberAddress, isOwnAddress, joinSeed } from "./joining/join-seed.ts";
@@ -11,6 +12,7 @@ export { type ClusterLocation, databaseOf, knownLocation, locateCluster } from "
 export { MoveWatch } from "./joining/move-watch.ts";
 export { openClusterStore } from "./joining/open-cluster-store.ts";
 export { peerCalls } from "./joining/peer-calls.ts";
+export { PeerSearch } from "./joining/peer-search.ts";
 export {
   cannotJoin,
   type FirstContact,
@@ -22,7 +24,7 @@ export {
   queryOnce,
   resolveTarget,
 } from "./joining/query-peers.ts";
-export { checkSameStore, lacksStoreProbe } from "./joining/same-store.ts";
+export { provesSameStore, readStoreProbe } from "./joining/same-store.ts";
 export { verifyStore } from "./joining/verify-store.ts";
 export { endLeasesOfGoneMembers } from "./leases/end-leases-of-gone-members.ts";
 export { leaseChecks } from "./leases/lease-check.ts";
@@ -70,7 +72,7 @@ export {
   readPersistedHost,
   readPersistedPorts,
 } from "./state/persisted-addresses.ts";
-export { persistPeersTask, readPersistedPeers } from "./state/persisted-peers.ts";
+export { persistPeersTask, readPersistedPeers, rememberedPeers } from "./state/persisted-peers.ts";
 export { persistedRevocations } from "./state/persisted-revocations.ts";
 export { persistRing, readPersistedRing } from "./state/persisted-ring.ts";
 export { openStandbyNotifier, reportWrite } from "./takeover/open-standby-notifier.ts";

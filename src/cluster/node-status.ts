@@ -15,6 +15,8 @@ export class NodeStatus {
   waitingFor = "starting";
   /** Why the cache cannot store repositories; "" when it can. */
   cacheError = "";
+  /** Why the node has no address to advertise; "" when it has. */
+  addressError = "";
   /** Why the catalog lists the wrong repositories; "" if it does not. */
   catalogError = "";
   /** Why the node has withdrawn from the ring; "" if it has not. */
@@ -33,6 +35,6 @@ export class NodeStatus {
   /** Why the node is not ready, in a few words; "" when it is. */
   get notReadyReason(): string {
     if (this.state === "warming") return this.waitingFor || this.state;
-    return this.state === "ready" ? this.cacheError || this.withdrawal : this.state;
+    return this.state === "ready" ? this.addressError || this.cacheError || this.withdrawal : this.state;
   }
 }

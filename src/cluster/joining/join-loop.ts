@@ -34,6 +34,8 @@ export interface JoinLoopDeps extends QueryPeersDeps, TaskDeps {
   readonly inherit: (response: PeerResponse) => void;
   /** Whether no other live member is known. */
   readonly alone: () => boolean;
+  /** Whether a member is known to have failed, as opposed to having left. */
+  readonly hasFailedMember: () => boolean;
   readonly refused: Counter;
 }
 
@@ -43,6 +45,8 @@ interface JoinFailure {
   readonly message: string | undefined;
   /** Whether a node responded there. If not, it may simply be down. */
   readonly hasResponded: boolean;
+  /** Undefined if the failure is not that of one address. */
+  readonly address?: SeedAddress;
 }
 
 /** How often the names are resolved again, and the longest pause between two attempts. */
@@ -62,6 +66,8 @@ export class JoinLoop {
   readonly #failures = new Map<JoinAddress, readonly JoinFailure[]>();
   #failedRounds = 0;
   #hasPeers = false;
+  /** This node was in its cluster until the others left cleanly, so silence at a join address is expected. */
+  #isLastMember = false;
 
   constructor(targets: readonly JoinAddress[], deps: JoinLoopDeps) {
     this.#targets = targets;
@@ -71,12 +77,13 @@ export class JoinLoop {
 
   /** The failures that leave this node outside of a cluster that it should be in. */
   get problems(): readonly string[] {
-    const isAlone = this.#deps.alone();
-    return this.#messages(({ hasResponded }) => hasResponded || isAlone);
+    const isOutside = this.#deps.alone() && !this.#isLastMember;
+    return this.#messages(({ hasResponded }) => hasResponded || isOutside);
   }
 
-  /** The join addresses that do not respond, for a node that has peers. */
+  /** The join addresses that do not respond, for a node that has peers or is the last to stay. */
   get notes(): readonly string[] {
+    if (this.#isLastMember) return ["the other members have left"];
     return this.#messages(({ hasResponded }) => !hasResponded);
   }
 
@@ -97,11 +104,13 @@ export class JoinLoop {
     }
   }
 
-  /** Call this when the members have changed. A node that has lost its last peer tries to join soon. */
+  /** Call this when the members have changed. A node that has lost its last peer, or found its first, tries its targets soon. */
   noteMembers(): void {
     const hadPeers = this.#hasPeers;
     this.#hasPeers = !this.#deps.alone();
-    if (hadPeers && !this.#hasPeers) this.task.wake(firstRetryMs);
+    if (hadPeers === this.#hasPeers) return;
+    this.#isLastMember = hadPeers && !this.#deps.hasFailedMember();
+    this.task.wake(firstRetryMs);
   }
 
   /** The pause before the next round. It begins short after a failure. */
@@ -144,7 +153,7 @@ export class JoinLoop {
       const isTolerated = response !== undefined && response.clusterId !== clusterId && this.#deps.isTolerated?.(response) === true;
       if (strict && !isTolerated && (isMismatch || CodedError.is(error, "failed_precondition"))) throw error;
       if (isMismatch) refused.add();
-      return { message: cannotJoin(target, error), hasResponded: response !== undefined || isMismatch || isAuthError(error) };
+      return { message: cannotJoin(target, error), hasResponded: response !== undefined || isMismatch || isAuthError(error), address };
     }
   }
 
@@ -157,7 +166,11 @@ export class JoinLoop {
   }
 
   #messages(isWanted: (failure: JoinFailure) => boolean): readonly string[] {
-    const wanted = [...this.#failures.values()].flat().filter(isWanted);
+    // A node may have become a member by another way since the last round.
+    const current = [...this.#failures].flatMap(([target, failures]) =>
+      failures.filter(({ address, hasResponded }) => hasResponded || !address || !this.#deps.isKnown(target, address)),
+    );
+    const wanted = current.filter(isWanted);
     return [...new Set(wanted.flatMap(({ message }) => message ?? []))].sort();
   }
 }

@@ -90,12 +90,17 @@ export class MoveWatch {
   }
 
   /**
-   * Whether the node may start although a join address leads to this node of another cluster: one that a move has left behind, or a trial
-   * on a copy. `hasMember` says that another join address leads to the node's own cluster.
+   * Whether the node may start although a join address leads to this node of another cluster: one that a move has left behind, a trial
+   * on a copy, or a stranger that has taken the address of an earlier member.
+   * `hasMember` says that another join address leads to the node's own cluster.
    */
   isTolerated(other: PeerResponse, hasMember: boolean): boolean {
-    const { identity, hasServed } = this.#options;
-    if (other.lineage?.originId !== identity.originId || this.#replacesStore(other)) return false;
+    const { identity, hasServed, dataDir } = this.#options;
+    if (this.#replacesStore(other)) return false;
+    if (other.lineage?.originId !== identity.originId) {
+      const isStranger = ![identity.originId, identity.sourceId].includes(other.clusterId);
+      return isStranger && hasServed && rememberedPeers(dataDir, identity.originId, this.#deps.clock.now()).length > 0;
+    }
     const isAncestor = [identity.originId, identity.sourceId].includes(other.clusterId);
     // Nodes with new data directories may have moved to a direct copy.
     const isDirectCopy = other.lineage.sourceId === identity.clusterId;

@@ -47,9 +47,9 @@ export function peerCalls(options: PeerCallsOptions, deps: Pick<QueryPeersDeps, 
       );
       try {
         const { members } = await member.queryMembers({ host, port }, signal);
-        return members.flatMap(({ meta, state }) => {
+        return members.flatMap(({ meta, state, ...at }) => {
           const node = state === "alive" ? decodeNodeMeta(meta) : undefined;
-          return node ? [grpcPeerOf(node)] : [];
+          return node ? [{ ...grpcPeerOf(node), isSender: at.host === host && at.port === port }] : [];
         });
       } finally {
         await member.destroy();
@@ -83,6 +83,7 @@ function toPeerResponse(response: BootstrapResponse__Output, via: GrpcPeer): Pee
     },
     endpoints: endpointsOf(response.endpoints) ?? older,
     lacksStoreProbe: response.lacksStoreProbe,
+    hasStoreProbe: response.hasStoreProbe,
     lineage: originId === "" ? undefined : { originId, sourceId, movedFrom, databaseId, isFenced, isProvisional },
     via,
   };

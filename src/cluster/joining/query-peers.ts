@@ -18,6 +18,8 @@ export interface PeerResponse extends ClusterFacts {
   readonly endpoints: Endpoints;
   /** Whether its store lacks the object that the request named. */
   readonly lacksStoreProbe?: boolean;
+  /** Whether it has read that object. */
+  readonly hasStoreProbe?: boolean;
   /** Undefined for an earlier version. */
   readonly lineage?: StoreLineage | undefined;
   /** Where it responded. */
@@ -62,7 +64,13 @@ export interface QueryPeersDeps {
   /** `ClusterService.Bootstrap` of one member. Errors: also `unauthenticated`, `permission_denied`. */
   readonly bootstrap: (peer: GrpcPeer, signal: AbortSignal, storeProbe?: string) => Promise<PeerResponse>;
   /** The members that the member at a gossip address knows. This node joins none of them. */
-  readonly gossipMembers: (host: string, port: number, signal: AbortSignal) => Promise<readonly GrpcPeer[]>;
+  readonly gossipMembers: (host: string, port: number, signal: AbortSignal) => Promise<readonly ListedPeer[]>;
+}
+
+/** A member in the view of another. */
+interface ListedPeer extends GrpcPeer {
+  /** It is the one that sent the view, so it is known to run. */
+  readonly isSender?: boolean;
 }
 
 /** Maximum addresses tried for one name. */
@@ -197,9 +205,10 @@ export async function queryOnce(
 }
 
 /** Queries up to five of these members until one responds. Errors: those of the last one. */
-export async function queryMembers(peers: readonly GrpcPeer[], deps: QueryPeersDeps, signal: AbortSignal): Promise<PeerResponse> {
+export async function queryMembers(peers: readonly ListedPeer[], deps: QueryPeersDeps, signal: AbortSignal): Promise<PeerResponse> {
   let failure: unknown = new CodedError("node_unavailable", "the member at the gossip address knows no node that serves repositories");
-  for (const peer of shuffle(deps.random, [...peers]).slice(0, maxAddressesPerTarget)) {
+  const ordered = shuffle(deps.random, [...peers]).sort((a, b) => Number(b.isSender === true) - Number(a.isSender === true));
+  for (const peer of ordered.slice(0, maxAddressesPerTarget)) {
     try {
       return await deps.bootstrap(peer, signal);
     } catch (error) {

@@ -8,23 +8,24 @@ const checkTimeoutMs = 5000;
 const readTimeoutMs = 3000;
 
 /**
- * Writes an object and has the member that responded read it. Passes if the store or the member fails, or if the member's version does not
- * know the request. Errors: `cluster_mismatch`.
+ * Writes an object and has the member that responded read it. False if the store or the member fails, or if the member's version does not
+ * confirm the read. Errors: `cluster_mismatch` if the member's store lacks the object.
  */
-export async function checkSameStore(
+export async function provesSameStore(
   { node, via, objectStorageUrl }: PeerResponse,
   { store, clock, random, logger, bootstrap }: QueryPeersDeps & { readonly store: ObjectStore },
   signal: AbortSignal,
-): Promise<void> {
+): Promise<boolean> {
   const id = randomHex(random, 16);
   using deadline = startDeadline(clock, checkTimeoutMs, signal);
   try {
     await store.put(prefix + id, new Uint8Array(), deadline.signal);
-    if (!(await bootstrap(via, deadline.signal, id)).lacksStoreProbe) return;
+    const { lacksStoreProbe, hasStoreProbe = false } = await bootstrap(via, deadline.signal, id);
+    if (!lacksStoreProbe) return hasStoreProbe;
   } catch (error) {
     signal.throwIfAborted();
     logger.debug("could not verify that a member uses this node's object store", { member: node, error });
-    return;
+    return false;
   } finally {
     await store.delete(prefix + id, deadline.signal).catch(() => {});
   }
@@ -35,16 +36,16 @@ export async function checkSameStore(
   });
 }
 
-/** Whether the store says that it lacks the object which a joiner wrote. */
-export async function lacksStoreProbe(
+/** Whether the store has or lacks the object which a joiner wrote. Neither if it does not say. */
+export async function readStoreProbe(
   id: string,
   { store, clock }: { readonly store: ObjectStore; readonly clock: Clock },
   signal: AbortSignal,
-): Promise<boolean> {
-  if (!/^[0-9a-f]{32}$/.test(id)) return false;
+): Promise<Pick<PeerResponse, "hasStoreProbe" | "lacksStoreProbe">> {
+  if (!/^[0-9a-f]{32}$/.test(id)) return {};
   using deadline = startDeadline(clock, readTimeoutMs, signal);
   return await store.get(prefix + id, 1, deadline.signal).then(
-    (found) => found === undefined,
-    () => false,
+    (found) => ({ hasStoreProbe: found !== undefined, lacksStoreProbe: found === undefined }),
+    () => ({}),
   );
 }

@@ -37,7 +37,8 @@ export class MembershipCheck {
   get check(): NodeCheck {
     const { problems } = this;
     const ok = problems.length === 0;
-    return { name: "membership", ok, message: joinProblems(ok ? abridged(this.#deps.notes()) : problems) };
+    const message = joinProblems(ok ? abridged(this.#deps.notes()) : problems);
+    return { name: "membership", ok, message, ...(ok && message !== "" && { note: true }) };
   }
 
   /** Logs each problem when it appears. */

@@ -24,11 +24,15 @@ const dialBackTimeoutMs = pathTimeoutMs + 1500;
 /** Has peers test the paths to this node, and advertises another of the machine's addresses if only that one is reachable. */
 export class InboundTest {
   readonly #deps: InboundTestDeps;
-  /** Another host has reached the advertised address, so a failure is an outage and not a wrong address. */
-  #isVerified = false;
+  #verified: Endpoints | undefined;
 
   constructor(deps: InboundTestDeps) {
     this.#deps = deps;
+  }
+
+  /** Another host has reached the advertised address, so a failure is an outage and not a wrong address. */
+  get isVerified(): boolean {
+    return this.#verified === this.#deps.own.current;
   }
 
   /** Returns the peer's results; undefined if the peer did not respond. `peerHost` is the IP address that it gossips on. */
@@ -36,10 +40,13 @@ export class InboundTest {
     const { own } = this.#deps;
     const tested = own.current;
     let results = await this.#dialBack(peer, tested, signal);
-    if (results && !this.#isVerified && failuresOf(results).length > 0)
-      results = (await this.#findAddress(peer, results, signal)) ?? results;
-    else if (tested !== own.current) return undefined;
-    if (results && isReached(results) && !own.isLocal(peerHost)) this.#isVerified = true;
+    if (tested !== own.current) return undefined;
+    if (results && !this.isVerified && failuresOf(results).length > 0) {
+      const found = await this.#findAddress(peer, results, signal);
+      if (!found && tested !== own.current) return undefined;
+      results = found ?? results;
+    }
+    if (results && isReached(results) && !own.isLocal(peerHost)) this.#verified = own.current;
     return results;
   }
 
@@ -54,7 +61,7 @@ export class InboundTest {
     const index = tests.findIndex((results) => results && isReached(results) && failuresOf(results).length < failuresOf(before).length);
     const found = candidates[index];
     // A test with another peer may have decided the address meanwhile.
-    if (!found || this.#isVerified || current !== own.current) return undefined;
+    if (!found || this.isVerified || current !== own.current) return undefined;
     found.advertise();
     const { grpcAddress: grpc, gossipAddress: gossip } = found.endpoints;
     logger.info("advertising another address, because a peer cannot reach the first", { grpc, gossip, unreachable: current.gossipAddress });

@@ -27,6 +27,7 @@ const joinGraceMs = 2000;
 /** Tests the paths to a peer, and those from it if they are in doubt, and records the results. Rejects only if `signal` aborts. */
 export async function checkPeer(peer: Peer, deps: PeerCheckDeps, signal: AbortSignal): Promise<void> {
   const { clock, own } = deps;
+  if (peer.inboundTo !== own.current) peer.inbound = undefined;
   const isInboundInDoubt = !peer.inbound || peer.inbound.isSuspect || peer.report?.suspects.includes(own.current.name);
   const to = isInboundInDoubt ? grpcPeer(peer) : undefined;
   const startedMs = clock.monotonic();
@@ -38,6 +39,7 @@ export async function checkPeer(peer: Peer, deps: PeerCheckDeps, signal: AbortSi
   const nowMs = clock.monotonic();
   peer.outbound.record(results, nowMs, peer.isRumored);
   if (to) peer.inbound = dialed && (peer.inbound ?? new PathHealth());
+  if (dialed) peer.inboundTo = own.current;
   // A dial-back follows a first contact or the peer's own failed test.
   if (dialed) peer.inbound?.record(dialed, nowMs, true);
   peer.isRumored = false;

@@ -17,6 +17,8 @@ export class Peer {
   readonly outbound = new PathHealth();
   /** Undefined until the peer has tested the paths to this node. */
   inbound: PathHealth | undefined;
+  /** The addresses of this node that `inbound` is about. */
+  inboundTo: Endpoints | undefined;
   role: PeerRole;
   roleSinceMs: number;
   /** Undefined unless it is a member. */

@@ -2,10 +2,10 @@ import {
   confirmDrain,
   endpointsMessage,
   grpcPeerOf,
-  lacksStoreProbe,
   leaseChecks,
   parsePeerAddress,
   peerClient,
+  readStoreProbe,
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import { redactStoreUrl } from "../../objectstore/index.ts";
@@ -64,7 +64,10 @@ export function clusteredPresence(config: Config, parts: NodeParts, cluster: Clu
     placementOf: (relativePath) => catalog.placementOf(relativePath),
     bootstrap: (storeProbe, signal) => bootstrapResponse(config, parts, cluster, storeProbe, signal),
     runTasks: (signal) => runTasks(config, parts, cluster, signal),
-    whenWarm: (signal) => takeover.whenWarm(signal),
+    whenWarm: async (signal) => {
+      await gossip.search.settle(signal);
+      await takeover.whenWarm(signal);
+    },
     handOver: (signal) => takeover.handOver(signal),
     announce: (state) => {
       membership.setState(state);
@@ -74,7 +77,7 @@ export function clusteredPresence(config: Config, parts: NodeParts, cluster: Clu
     leave: async (signal) => {
       // Members that see this node leave look for its lease flags at once.
       await leases.release();
-      await membership.leave(signal);
+      await Promise.all([membership.leave(signal), gossip.records.remove(signal)]);
     },
     destroy: () => membership.destroy(),
   };
@@ -106,7 +109,7 @@ async function bootstrapResponse(
     endpoints: endpointsMessage(gossip.own.current),
     ...lineage,
     movedFrom: [...lineage.movedFrom],
-    lacksStoreProbe: await lacksStoreProbe(storeProbe, { clock, store: stored.store }, signal),
+    ...(await readStoreProbe(storeProbe, { clock, store: stored.store }, signal)),
   };
 }
 

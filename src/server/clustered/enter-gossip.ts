@@ -1,7 +1,6 @@
 import { CodedError, packageVersion, startDeadline } from "../../base/index.ts";
 import {
   type ClusterLocation,
-  checkSameStore,
   checkStorageName,
   clusterIdCodec,
   type DecidedRing,
@@ -29,6 +28,7 @@ import {
   peerNetwork,
   persistHost,
   persistRing,
+  provesSameStore,
   type QueryPeersDeps,
   queryMembers,
   queryOnce,
@@ -42,11 +42,13 @@ import { createClusterGuard } from "../../gossip/index.ts";
 import { isGone } from "../../routing/index.ts";
 import { newestRecordFormat } from "../../storage/index.ts";
 import { dispose, disposeAsync } from "../close-stack.ts";
+import { AddressWatch } from "../listeners/address-watch.ts";
 import type { Advertisement } from "../listeners/advertisement.ts";
 import { wantedAddress } from "../listeners/listeners.ts";
 import { NodeEndpoints } from "../listeners/node-endpoints.ts";
 import type { NodeParts } from "../node-parts.ts";
 import { type OpenedGossip, openGossip } from "./open-gossip.ts";
+import { type OpenedSearch, openSearch } from "./open-search.ts";
 import type { OpenedStorage } from "./open-storage.ts";
 
 /** How long a start waits for the members that the node knew before it stopped. */
@@ -64,8 +66,8 @@ export interface EnterGossip {
   readonly databaseId: () => string | undefined;
 }
 
-/** A node's part in its cluster's gossip. The caller runs the tasks of `loop`, `monitor`, `check` and `moves`. */
-export interface StartedGossip {
+/** A node's part in its cluster's gossip. The caller runs the tasks of its parts. */
+export interface StartedGossip extends OpenedSearch {
   /** The responses of the join targets, before this node gossiped. */
   readonly contact: FirstContact;
   readonly membership: Membership;
@@ -76,6 +78,7 @@ export interface StartedGossip {
   readonly monitor: PeerMonitor;
   readonly check: MembershipCheck;
   readonly moves: MoveWatch;
+  readonly addressWatch: AddressWatch;
   /** The newest record format that every member reads. It allows for peers that this node has not met since its start. */
   readonly recordFormat: () => number;
   /** The same, limited by the members' pins. */
@@ -96,13 +99,19 @@ export async function startGossip(enter: EnterGossip, signal: AbortSignal): Prom
   signal.throwIfAborted();
   if (response) await checkStore(enter, response, signal);
 
-  const { membership, own, gossip } = await startMembership(enter, response);
+  const { membership, own, gossip } = await startMembership(enter, response, () => records.task.wake());
   const network = peerNetwork(credentials, { resolve: calls.resolve, ping: (to, options) => gossip.member.ping(to, options) });
   const inbound = new InboundTest({ clock, logger, network, own });
   const pushPull = membership.pushPull.bind(membership);
   const monitor = new PeerMonitor({ clock, random, logger, tasks, views, status, network, clusterId, own, inbound, store, pushPull });
   closing.use("peer monitor", monitor, dispose);
   const probes = new ProbeResponder({ clock, network, clusterId, monitor, store, status });
+
+  const addressWatch = watchAddress(enter, gossip, own, inbound);
+  const join = (member: PeerResponse, limited: AbortSignal) =>
+    joinSeed(member, { clock, own, membership, monitor, view: () => views.current }, limited);
+  const searchDeps = { calls, stored: enter.stored, membership, liveAddresses: () => liveAddresses(parts), join };
+  const { records, search }: OpenedSearch = openSearch(config, parts, searchDeps);
 
   const { grpc, grpcs } = advertisement.bound;
   const bound = { grpc, grpcs, gossip: { host: config.gossip.host, port: gossip.boundPort } };
@@ -117,12 +126,13 @@ export async function startGossip(enter: EnterGossip, signal: AbortSignal): Prom
     isMember: (member) => isMember(member, views.current),
     join: async (member, limited) => {
       await checkStore(enter, member, limited);
-      return await joinSeed(member, { clock, own, membership, monitor, view: () => views.current }, limited);
+      return await join(member, limited);
     },
     isTolerated: (other) => isTolerated(other, response !== undefined),
     onResponse: (other) => moves.note(other),
     inherit: ({ decidedRing }) => membership.inherit(decidedRing),
     alone: () => membership.alone,
+    hasFailedMember: () => views.current.members.some((member) => member.status === "failed"),
     refused: metrics.counter(
       "gitaly_cluster_join_refused_total",
       "Join addresses that were refused because they belong to another cluster",
@@ -139,8 +149,14 @@ export async function startGossip(enter: EnterGossip, signal: AbortSignal): Prom
     logger,
     tasks,
     metrics,
-    problems: () => (status.state === "draining" ? [] : [...loop.problems, ...monitor.problems, ...ringConflicts(views.current)]),
+    problems: () => {
+      if (status.state === "draining") return [];
+      // Every failed path follows from that, and their remedies would mislead.
+      if (status.addressError !== "") return [status.addressError];
+      return [...search.problems, ...loop.problems, ...monitor.problems, ...ringConflicts(views.current)];
+    },
     notes: () => [
+      ...search.notes,
       ...loop.notes,
       ...monitor.olderPeers.map((name) => `${name} has an older version and cannot verify the paths to this node`),
     ],
@@ -148,15 +164,23 @@ export async function startGossip(enter: EnterGossip, signal: AbortSignal): Prom
   const expected = readPersistedPeers(dataDir, originId)?.recordFormat ?? (targets.length > 0 ? 1 : newestRecordFormat);
   const recordFormat = writableRecordFormat(membership, expected);
   const writableFormat = () => Math.min(recordFormat(), membership.pins.lowest?.format ?? newestRecordFormat);
-  return { contact, membership, own, boundPort: gossip.boundPort, probes, loop, monitor, check, moves, recordFormat, writableFormat };
+  const watches = { loop, records, search, monitor, check, moves, addressWatch };
+  return { contact, membership, own, boundPort: gossip.boundPort, probes, ...watches, recordFormat, writableFormat };
 }
 
 /**
- * Tries once to join: through the members that the node knew before it stopped, and through the join targets. Errors:
- * `failed_precondition` if another live node has this name, `cluster_mismatch`; `unauthenticated` or `permission_denied` if the members
- * refuse this node's token.
+ * Tries once to join: through the members that the node knew before it stopped, the join targets, and the addresses in the store.
+ * Errors: `failed_precondition` if another live node has this name, `cluster_mismatch`; `unauthenticated` or `permission_denied` if the
+ * members refuse this node's token.
  */
-export async function joinCluster(enter: EnterGossip, { contact, membership, loop }: StartedGossip, signal: AbortSignal): Promise<void> {
+export async function joinCluster(enter: EnterGossip, gossip: StartedGossip, signal: AbortSignal): Promise<void> {
+  await joinKnownMembers(enter, gossip, signal);
+  // The task logs a failure and retries.
+  await gossip.records.task.runOnce(signal).catch(() => signal.throwIfAborted());
+  if (gossip.membership.alone) await gossip.search.task.runOnce(signal);
+}
+
+async function joinKnownMembers(enter: EnterGossip, { contact, membership, loop }: StartedGossip, signal: AbortSignal): Promise<void> {
   await joinPersistedPeers(membership, enter, signal);
   if (contact.response) return await loop.round(true, signal);
   // The node starts to serve, and the loop joins later.
@@ -168,25 +192,46 @@ export async function joinCluster(enter: EnterGossip, { contact, membership, loo
 
 /** Errors: `cluster_mismatch` if a remembered peer has moved to a copy of the store. */
 async function watchMoves({ parts, calls, stored, databaseId }: EnterGossip, signal: AbortSignal): Promise<MoveWatch> {
-  const { tasks, dataDir, views } = parts;
+  const { tasks, dataDir } = parts;
   const { hasServed, fence } = stored;
-  const liveAddresses = () => views.current.members.flatMap(({ status, gossipAddress }) => (isGone(status) ? [] : [gossipAddress]));
-  const moves = new MoveWatch({ identity: stored, dataDir, hasServed }, { ...calls, tasks, fence, databaseId, liveAddresses });
+  const deps = { ...calls, tasks, fence, databaseId, liveAddresses: () => liveAddresses(parts) };
+  const moves = new MoveWatch({ identity: stored, dataDir, hasServed }, deps);
   await moves.checkAtStart(signal);
   return moves;
 }
 
+/** The gossip addresses of this node and the live members. */
+function liveAddresses({ views }: NodeParts): readonly string[] {
+  return views.current.members.flatMap(({ status, gossipAddress }) => (isGone(status) ? [] : [gossipAddress]));
+}
+
+function watchAddress(enter: EnterGossip, { boundHost, resolved }: OpenedGossip, own: NodeEndpoints, inbound: InboundTest): AddressWatch {
+  const { config, parts, advertisement, calls } = enter;
+  const { grpc, grpcs, http, https } = advertisement.bound;
+  const bound = {
+    ...(grpcs ? { tls_listen_addr: grpcs.host } : grpc && { listen_addr: grpc.host }),
+    ...(https ? { https_addr: https.host } : { http_addr: http.host }),
+    "cluster.gossip_addr": boundHost,
+  };
+  const deps = { ...parts, host: advertisement.host, own, isVerified: () => inbound.isVerified, resolve: calls.resolve };
+  return new AddressWatch({ advertiseHost: config.advertiseHost, resolved, bound }, deps);
+}
+
+/** Passes if the store or the member fails. Errors: `cluster_mismatch`. */
 async function checkStore({ calls, stored }: EnterGossip, member: PeerResponse, signal: AbortSignal): Promise<void> {
-  await checkSameStore(member, { ...calls, store: stored.store }, signal);
+  await provesSameStore(member, { ...calls, store: stored.store }, signal);
 }
 
 async function startMembership(
   enter: EnterGossip,
   response: PeerResponse | undefined,
-): Promise<{ membership: Membership; own: OwnEndpoints; gossip: OpenedGossip }> {
+  onAddressChange: () => void,
+): Promise<{ membership: Membership; own: NodeEndpoints; gossip: OpenedGossip }> {
   const { config, parts, advertisement, calls } = enter;
   const { clock, random, logger, metrics, bindGossip, name, dataDir, persistedPorts, avoidPorts, views, closing } = parts;
   const { clusterId } = enter.stored;
+  // The start may have waited long for the store.
+  advertisement.refresh();
   const { grpcAddress, grpcsAddress, httpUrl } = advertisement.current;
   const { weight, zone, requireId, storageName } = config.cluster;
   const addresses = { grpcAddress: grpcsAddress ?? grpcAddress, grpcTls: grpcsAddress !== undefined, httpUrl };
@@ -218,6 +263,7 @@ async function startMembership(
   );
   const own = new NodeEndpoints({ ...gossip, name, supportsProbe: true }, advertisement, (endpoints) => {
     membership.setEndpoints(endpoints);
+    onAddressChange();
     persist("the advertised address", parts, () => persistHost(dataDir, advertisement.host.chosen));
   });
   return { membership, own, gossip };

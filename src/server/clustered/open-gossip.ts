@@ -24,8 +24,9 @@ export interface OpenGossipDeps extends Pick<NodeParts, "clock" | "random" | "lo
 }
 
 /** A gossip member that has joined nobody yet. */
-export interface OpenedGossip extends Pick<NodeEndpointsOptions, "gossipHost" | "gossipPort"> {
+export interface OpenedGossip extends Pick<NodeEndpointsOptions, "gossipHost" | "gossipPort" | "resolved"> {
   readonly member: LocalMember;
+  readonly boundHost: string;
   readonly boundPort: number;
 }
 
@@ -39,7 +40,8 @@ export async function openGossip(options: OpenGossipOptions, deps: OpenGossipDep
   const resolved = advertiseHost === undefined ? [] : await resolveAdvertised(advertiseHost, deps);
   const transport = await listenOnFree("gossip", wanted, avoidPorts, (host, port) => deps.bindGossip({ host, port }));
   const bound = transport.address;
-  const gossipHost = (chosen: string | undefined) => ownHost.gossipHostFor(bound.host, chosen, advertiseHost, resolved);
+  const gossipHost = (chosen: string | undefined, named: readonly string[]) =>
+    ownHost.gossipHostFor(bound.host, chosen, advertiseHost, named);
   const gossipPort = advertisePorts?.gossip ?? bound.port;
   try {
     const member = await createMember(
@@ -48,7 +50,7 @@ export async function openGossip(options: OpenGossipOptions, deps: OpenGossipDep
         meta,
         bindHost: bound.host,
         bindPort: bound.port,
-        advertiseHost: gossipHost(ownHost.chosen),
+        advertiseHost: gossipHost(ownHost.chosen, resolved),
         advertisePort: gossipPort,
         preset: cluster.gossipPreset,
         label: cluster.label,
@@ -60,7 +62,7 @@ export async function openGossip(options: OpenGossipOptions, deps: OpenGossipDep
       },
       { clock, random, logger, metrics, guard, transport: async () => transport },
     );
-    return { member, boundPort: bound.port, gossipHost, gossipPort };
+    return { member, boundHost: bound.host, boundPort: bound.port, gossipHost, gossipPort, resolved };
   } catch (error) {
     await transport.close();
     throw error;

@@ -118,7 +118,7 @@ function membershipTasks(config: Config, parts: NodeParts, cluster: ClusterParts
       status,
       views,
       membership,
-      ownFault: () => status.cacheError || storeWatch.ownFault || monitor.ownFault,
+      ownFault: () => status.addressError || status.cacheError || storeWatch.ownFault || monitor.ownFault,
       canServe: () => status.cacheError === "" && storeWatch.failure === "",
       cannotServe: (member) => monitor.cannotServe(member),
       hasResponded: (member, sinceMs) => monitor.hasResponded(member, sinceMs),
@@ -137,6 +137,9 @@ function membershipTasks(config: Config, parts: NodeParts, cluster: ClusterParts
   const peers = () => ({ gossip: membership.livePeers, recordFormat: gossip.recordFormat(), pins: membership.pins.all });
   return [
     gossip.loop.task,
+    gossip.records.task,
+    gossip.search.task,
+    gossip.addressWatch.task,
     monitor.task,
     gossip.check.task,
     withdrawal.task,

@@ -23,7 +23,7 @@ interface AdvertisedAddresses {
   readonly httpUrl: string;
 }
 
-/** What a node advertises for its listeners. It changes only if the node chooses another of its machine's addresses. */
+/** What a node advertises for its listeners. It changes if the node chooses another of its machine's addresses, or these change. */
 export class Advertisement {
   readonly host: OwnHost;
   readonly bound: BoundListeners;
@@ -54,7 +54,12 @@ export class Advertisement {
 
   choose(address: string): void {
     this.host.choose(address);
-    this.#current = this.addressesWith(address);
+    this.refresh();
+  }
+
+  /** Follows the addresses that the machine has now. */
+  refresh(): void {
+    this.#current = this.addressesWith(this.host.chosen);
   }
 }
 

@@ -8,8 +8,10 @@ export interface NodeEndpointsOptions {
   readonly supportsProbe: boolean;
   /** The advertised port. */
   readonly gossipPort: number;
-  /** The advertised IP address of gossip if the node prefers the address `chosen`. */
-  readonly gossipHost: (chosen: string | undefined) => string;
+  /** The advertised IP address of gossip if the node prefers the address `chosen`, and `advertise_host` has the addresses `resolved`. */
+  readonly gossipHost: (chosen: string | undefined, resolved: readonly string[]) => string;
+  /** The addresses of `advertise_host` at the start. */
+  readonly resolved: readonly string[];
 }
 
 const maxAlternatives = 8;
@@ -19,12 +21,14 @@ export class NodeEndpoints implements OwnEndpoints {
   readonly #options: NodeEndpointsOptions;
   readonly #advertisement: Advertisement;
   readonly #onChange: (endpoints: Endpoints) => void;
+  #resolved: readonly string[];
   #current: Endpoints;
 
   constructor(options: NodeEndpointsOptions, advertisement: Advertisement, onChange: (endpoints: Endpoints) => void) {
     this.#options = options;
     this.#advertisement = advertisement;
     this.#onChange = onChange;
+    this.#resolved = options.resolved;
     this.#current = this.#endpointsWith(advertisement.host.chosen);
   }
 
@@ -45,11 +49,23 @@ export class NodeEndpoints implements OwnEndpoints {
     return all.filter(({ endpoints }) => JSON.stringify(endpoints) !== JSON.stringify(this.#current)).slice(0, maxAlternatives);
   }
 
+  /** What a start would advertise now, if `advertise_host` had the addresses `resolved`. */
+  preferred(resolved: readonly string[]): Endpoints {
+    return this.#endpointsWith(this.#advertisement.host.chosen, resolved);
+  }
+
+  advertisePreferred(resolved: readonly string[]): void {
+    this.#resolved = resolved;
+    this.#advertisement.refresh();
+    this.#current = this.preferred(resolved);
+    this.#onChange(this.#current);
+  }
+
   isLocal(host: string): boolean {
     return this.#advertisement.host.isLocal(host);
   }
 
-  #endpointsWith(chosen: string | undefined): Endpoints {
+  #endpointsWith(chosen: string | undefined, resolved = this.#resolved): Endpoints {
     const { name, supportsProbe, gossipHost, gossipPort } = this.#options;
     const { grpcAddress, grpcsAddress, httpUrl } = this.#advertisement.addressesWith(chosen);
     return {
@@ -57,7 +73,7 @@ export class NodeEndpoints implements OwnEndpoints {
       grpcAddress: grpcsAddress ?? grpcAddress,
       grpcTls: grpcsAddress !== undefined,
       httpUrl: this.#advertisement.httpOnLoopback ? "" : httpUrl,
-      gossipAddress: hostPort(gossipHost(chosen), gossipPort),
+      gossipAddress: hostPort(gossipHost(chosen, resolved), gossipPort),
       supportsProbe,
     };
   }

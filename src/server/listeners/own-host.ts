@@ -22,15 +22,15 @@ export class OwnHost {
   readonly #addresses: InterfaceAddresses;
   #chosen: string | undefined;
 
-  /** `chosen` is the choice of an earlier start. It applies if the machine still has that address. */
+  /** `chosen` is the choice of an earlier start. */
   constructor(chosen: string | undefined, addresses: InterfaceAddresses = systemAddresses) {
     this.#addresses = addresses;
-    this.#chosen = this.candidates.find((address) => address === chosen);
+    this.#chosen = chosen;
   }
 
-  /** The address that a peer has reached after the default one failed. */
+  /** The address that a peer has reached after the default one failed, while the machine has it. */
   get chosen(): string | undefined {
-    return this.#chosen;
+    return this.#chosen !== undefined && this.candidates.includes(this.#chosen) ? this.#chosen : undefined;
   }
 
   /** The addresses at which other hosts may reach this one, in order of preference. */

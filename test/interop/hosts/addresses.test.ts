@@ -46,6 +46,28 @@ describe.skipIf(skip).concurrent("nodes advertise addresses that their peers rea
     await expectOneSoundRing(cluster, expect);
   });
 
+  test("running nodes follow their hosts to other addresses, all at once, with and without advertise_host", async ({ expect }) => {
+    await using cluster = await open(2);
+    const [first, second] = [cluster.host(1), cluster.host(2)];
+    await cluster.configure();
+    await cluster.serveAll((host) => (host === second ? { args: `--advertise-host ${host.name}` } : {}));
+    const paths = [...(await cluster.repositoryPerOwner()).values()];
+    await cluster.pushAndClone(paths, first, second);
+
+    for (const host of [first, second]) {
+      const address = host.address.replace(/\d+$/, "1$&");
+      await host.must(`ip addr flush dev eth0; ip addr add ${address}/24 dev eth0`);
+      Object.assign(host, { address });
+    }
+    await expect.poll(() => cluster.readiness(second), inTime).toBe(503);
+    expect(await cluster.failures(second)).toMatch(/membership: advertise_host gitaly-2.internal resolves to .* does not have; update DNS/);
+
+    for (const host of [first, second]) host.setHostsFile([first, second].map(({ address, name }) => `${address} ${name}`));
+    await expect.poll(() => gossipAddresses(cluster), inTime).toEqual([first, second].map(({ address }) => `${address}:7946`));
+    await expectOneSoundRing(cluster, expect);
+    await cluster.pushAndClone(paths, first, second);
+  });
+
   test("a first address that works stays, although the join came over another network", async ({ expect }) => {
     await using cluster = await open(2);
     await Promise.all(cluster.hosts.all.map((host, i) => host.must(`ip addr add 198.19.1.${i + 1}/24 dev eth0`)));
@@ -124,15 +146,13 @@ describe.skipIf(skip).concurrent("nodes advertise addresses that their peers rea
     expect(await cluster.failures(first)).toBe("");
   });
 
-  test("two clusters merge once their join name lists all nodes", async ({ expect }) => {
+  test("nodes of one store form one cluster although their join names list only some of them", async ({ expect }) => {
     await using cluster = await open(4);
     const { all } = cluster.hosts;
     const lines = all.map(({ address }) => `${address} gitaly.internal`);
     for (const [i, host] of all.entries()) host.setHostsFile(i < 2 ? lines.slice(0, 2) : lines.slice(2));
     await cluster.configure();
     await Promise.all(all.map((host) => cluster.serve(host, "--join-addr http://gitaly.internal", { RESOLV_MULTI: "on" })));
-    for (const pair of [all.slice(0, 2), all.slice(2)]) await expect.poll(() => cluster.ringSize(pair), inTime).toBe(2);
-    for (const host of all) host.setHostsFile(lines);
     await expectOneSoundRing(cluster, expect);
   });
 

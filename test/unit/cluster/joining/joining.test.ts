@@ -150,6 +150,7 @@ function loopFor(targets: JoinAddress[], options: { joining?: () => void } = {})
     },
     inherit: ({ node }) => void inherited.push(node),
     alone: () => members.size === 0,
+    hasFailedMember: () => true,
     refused: { ...noMetrics.counter("", ""), add: () => void refused++ },
   });
   const start = async () => {

@@ -24,6 +24,7 @@ export interface BootstrapResponse {
   'isFenced'?: (boolean);
   'databaseId'?: (string);
   'isProvisional'?: (boolean);
+  'hasStoreProbe'?: (boolean);
 }
 
 export interface BootstrapResponse__Output {
@@ -47,4 +48,5 @@ export interface BootstrapResponse__Output {
   'isFenced': (boolean);
   'databaseId': (string);
   'isProvisional': (boolean);
+  'hasStoreProbe': (boolean);
 }
