@@ -201,18 +201,18 @@ test("nodes that joined through each other while the first join address was down
   expect([b.server.info.clusterId, c.server.info.clusterId]).toEqual(Array(2).fill(a.server.info.clusterId));
 });
 
-test("while the join address does not resolve, a node with a store serves alone and one without a store waits; both join once it resolves", async () => {
+test("while the join address does not resolve, a node with a store finds the cluster there, and one without a store waits until it resolves", async () => {
   const store = { "object-storage": pathToFileURL(join(nodes.root, "store")).href };
   const founder = await start("founder", store);
   const later = { "join-addr": `http://later.test:${founder.server.info.grpc.split(":")[1]}` };
-  const alone = await start("alone", { ...store, ...later });
+  const finder = await start("finder", { ...store, ...later });
   const waiting = await nodes.start("waiting", later);
   await until("the node reports that no member responds", () => waiting.server.waitingFor().includes("no member responds"));
-  await using client = clientOf(alone);
-  expect(await readyMembers(client)).toEqual(["alone"]);
+  await using client = clientOf(finder);
+  expect(await readyMembers(client)).toEqual(["finder", "founder"]);
   await client.repository.createRepository({ repository: repositoryAt("a.git") });
-  for (const { log } of [alone, waiting]) expect(log.filter((line) => /"level":"warn".*later\.test/.test(line))).not.toEqual([]);
+  for (const { log } of [finder, waiting]) expect(log.filter((line) => /"level":"warn".*later\.test/.test(line))).not.toEqual([]);
   names.set("later.test", "127.0.0.1");
   await waiting.server.whenReady(neverAborted);
-  await settled([founder, alone, waiting]);
+  await settled([founder, finder, waiting]);
 });
