@@ -64,6 +64,7 @@ export class JoinLoop {
   readonly #targets: readonly JoinAddress[];
   readonly #deps: JoinLoopDeps;
   readonly #failures = new Map<JoinAddress, readonly JoinFailure[]>();
+  #logged: readonly string[] = [];
   #failedRounds = 0;
   #hasPeers = false;
   /** This node was in its cluster until the others left cleanly, so silence at a join address is expected. */
@@ -110,6 +111,7 @@ export class JoinLoop {
     this.#hasPeers = !this.#deps.alone();
     if (hadPeers === this.#hasPeers) return;
     this.#isLastMember = hadPeers && !this.#deps.hasFailedMember();
+    this.#logNotes();
     this.task.wake(firstRetryMs);
   }
 
@@ -158,11 +160,16 @@ export class JoinLoop {
   }
 
   #record(target: JoinAddress, failures: readonly JoinFailure[]): void {
-    const logged = new Set([...this.problems, ...this.notes]);
     this.#failures.set(target, failures);
-    // The membership check logs the problems.
-    const fresh = this.#deps.alone() ? [] : this.notes.filter((note) => !logged.has(note));
-    for (const reason of fresh) this.#deps.logger.warn("a join address does not respond", { target: target.text, reason });
+    this.#logNotes();
+  }
+
+  /** Logs each note when it appears. The membership check logs the problems. */
+  #logNotes(): void {
+    const notes = this.#deps.alone() ? [] : this.notes;
+    const fresh = notes.filter((note) => !this.#logged.includes(note));
+    for (const reason of fresh) this.#deps.logger.warn("a join address does not respond", { reason });
+    this.#logged = notes;
   }
 
   #messages(isWanted: (failure: JoinFailure) => boolean): readonly string[] {
