@@ -44,6 +44,9 @@ interface GitlabConfig {
   /** At least one of these two is set. */
   readonly secret: string | undefined;
   readonly secretFile: string | undefined;
+  /** Tried when GitLab refuses the first secret. For rotations. */
+  readonly secondSecret?: string | undefined;
+  readonly secondSecretFile?: string | undefined;
   readonly readTimeoutMs: number;
   readonly user: string | undefined;
   readonly password: string | undefined;
@@ -215,6 +218,8 @@ export interface Config {
   readonly httpAccess: {
     /** Undefined disables authentication and authorization. */
     readonly auth: HttpAuth | undefined;
+    /** Whether `auth` is undefined only because of `auth.transitioning`. Derived. */
+    readonly isSuspended?: boolean | undefined;
     /** The first one signs tokens, and each of them can verify one. */
     readonly tokenKeys: readonly string[];
     /** Host names of the HTTP listener besides the advertised ones. */

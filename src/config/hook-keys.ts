@@ -60,6 +60,16 @@ export const hookKeys = {
   }),
   "gitlab.secret_file": key("path", text(), "File with the secret that GitLab shares with its components.", undefined, { unset: "none" }),
   "gitlab.secret": key("secret", sharedSecret, "That secret itself, instead of a file.", undefined, { unset: "read from the file" }),
+  "gitlab.second_secret_file": key(
+    "path",
+    text(),
+    "File with a secret that is tried when GitLab refuses the first. For rotations, because GitLab accepts only one.",
+    undefined,
+    { unset: "none" },
+  ),
+  "gitlab.second_secret": key("secret", sharedSecret, "The second secret itself, instead of a file.", undefined, {
+    unset: "read from the file",
+  }),
   "gitlab.gitaly_version": key(
     "string",
     text(),

@@ -31,6 +31,8 @@ export function hooksConfig(value: ValueOf, resolvePath: (path: string) => strin
             relativeUrlRoot: value("gitlab.relative_url_root") ?? "",
             secret,
             secretFile: absolute(value("gitlab.secret_file") ?? (secret === undefined ? inShellDir(".gitlab_shell_secret") : undefined)),
+            secondSecret: value("gitlab.second_secret"),
+            secondSecretFile: absolute(value("gitlab.second_secret_file")),
             gitalyVersion: value("gitlab.gitaly_version"),
             readTimeoutMs: value("gitlab.http-settings.read_timeout") * 1000,
             user: value("gitlab.http-settings.user"),
@@ -48,6 +50,6 @@ export function gitlabProblems({ settings }: Merged, problemAt: (key: KeyName, m
     const hasSecret = isSet("gitlab.secret") || isSet("gitlab.secret_file") || isSet("gitlab-shell.dir");
     return hasSecret ? [] : [problemAt("gitlab.url", "needs gitlab.secret_file")];
   }
-  const secrets = (["gitlab.secret_file", "gitlab.secret"] as const).filter(isSet);
+  const secrets = (["gitlab.secret_file", "gitlab.secret", "gitlab.second_secret_file", "gitlab.second_secret"] as const).filter(isSet);
   return secrets.map((key) => problemAt(key, "needs gitlab.url, without which no push is checked"));
 }

@@ -10,6 +10,8 @@ export interface GitlabOptions {
   readonly relativeUrlRoot: string;
   /** The shared secret for GitLab's internal API. */
   readonly secret: string;
+  /** Tried when GitLab refuses `secret`. */
+  readonly secondSecret?: string | undefined;
   readonly readTimeoutMs: number;
   /** For a proxy in front of GitLab. */
   readonly user: string | undefined;
@@ -50,17 +52,28 @@ export class GitlabClient {
    */
   async request(path: string, payload: Readonly<Record<string, unknown>>, caller: Caller, signal: AbortSignal): Promise<GitlabResponse> {
     const { clock, post } = this.#deps;
-    const { url, headers, route } = gitlabRequest(this.#options, path, clock.now());
     using deadline = startDeadline(clock, this.#options.readTimeoutMs, signal);
-    const allHeaders = {
-      ...headers,
+    const ownHeaders = {
       Accept: "application/json",
       ...(caller.forwardedFor && { "X-Forwarded-For": caller.forwardedFor }),
       ...(caller.correlationId && { "X-Request-Id": caller.correlationId }),
     };
-    const { status, body } = await post(url, JSON.stringify(payload), allHeaders, deadline.signal, route);
-    return { status, json: parseJson(body) };
+    const send = async (options: GitlabOptions): Promise<GitlabResponse> => {
+      const { url, headers, route } = gitlabRequest(options, path, clock.now());
+      const { status, body } = await post(url, JSON.stringify(payload), { ...headers, ...ownHeaders }, deadline.signal, route);
+      return { status, json: parseJson(body) };
+    };
+    const response = await send(this.#options);
+    const second = withSecondSecret(this.#options);
+    // GitLab checks the secret before it acts. A push that it denies gets 401 too, but with a `status` in the body.
+    const isSecretRefused = response.status === 401 && !Object.hasOwn(Object(response.json), "status");
+    return second && isSecretRefused ? await send(second) : response;
   }
+}
+
+/** The options for repeating a request whose secret GitLab has refused. Undefined without a second secret. */
+export function withSecondSecret({ secondSecret, ...options }: GitlabOptions): GitlabOptions | undefined {
+  return secondSecret ? { ...options, secret: secondSecret } : undefined;
 }
 
 /** The URL, route and authentication headers of a request to a path below the internal API. */

@@ -1,6 +1,6 @@
 import { abortable, type Clock, CodedError, startDeadline } from "../base/index.ts";
 import type { HttpDownload, StartDownload } from "../policy/auth/index.ts";
-import { type GitlabOptions, gitlabRequest } from "./gitlab-client.ts";
+import { type GitlabOptions, gitlabRequest, withSecondSecret } from "./gitlab-client.ts";
 
 export interface GitlabLfsDeps {
   readonly get: StartDownload;
@@ -30,12 +30,18 @@ export class GitlabLfs {
    */
   async open(glRepository: string, sha256: string, signal: AbortSignal): Promise<GitlabLfsObject | undefined> {
     const query = new URLSearchParams({ oid: sha256, gl_repository: glRepository });
-    const { url, headers, route } = gitlabRequest(this.#options, `/lfs?${query}`, this.#deps.clock.now());
+    return await this.#download(`/lfs?${query}`, this.#options, signal);
+  }
+
+  async #download(path: string, options: GitlabOptions, signal: AbortSignal): Promise<GitlabLfsObject | undefined> {
+    const { url, headers, route } = gitlabRequest(options, path, this.#deps.clock.now());
     const download = this.#deps.get(url, headers, signal, route);
     const { status, sizeBytes, body } = await this.#withIdleTimeout(download.response, download, signal);
     if (status === 200) return { sizeBytes, content: this.#read(body[Symbol.asyncIterator](), download, signal) };
     download.close();
     if (status === 404) return undefined;
+    const second = withSecondSecret(options);
+    if (status === 401 && second) return await this.#download(path, second, signal);
     throw new CodedError("store_unavailable", "GitLab refused to send an LFS object; check gitlab.secret_file and GitLab's log", {
       status,
     });

@@ -41,7 +41,7 @@ async function isDirectory(path: string): Promise<boolean> {
 
 /** Reads the files that GitLab's settings name. Errors: `bad_config`. */
 export async function gitlabOptions(config: NonNullable<Config["gitlab"]>): Promise<GitlabOptions> {
-  const { secret, secretFile, caFile, caPath } = config;
+  const { secret, secretFile, secondSecret, secondSecretFile, caFile, caPath } = config;
   const own = [
     ...(caFile === undefined ? [] : [await readConfigured("gitlab.http-settings.ca_file", caFile, readTextFile)]),
     ...(caPath === undefined ? [] : await readConfigured("gitlab.http-settings.ca_path", caPath, readFilesIn)),
@@ -49,6 +49,7 @@ export async function gitlabOptions(config: NonNullable<Config["gitlab"]>): Prom
   return {
     ...config,
     secret: secret ?? (await readConfigured("gitlab.secret_file", secretFile ?? "", readTextFile)),
+    secondSecret: secondSecret ?? (secondSecretFile && (await readConfigured("gitlab.second_secret_file", secondSecretFile, readTextFile))),
     // As in Gitaly, the system's CAs stay trusted.
     ca: own.length > 0 ? [systemCas() ?? rootCertificates.join("\n"), ...own].join("\n") : undefined,
   };

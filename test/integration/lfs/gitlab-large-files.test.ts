@@ -44,3 +44,14 @@ test("a caller that leaves closes the connection", async () => {
   const reason = new Error("left");
   expect(await failure((response) => response.write("a part", () => leaving.abort(reason)), {}, leaving.signal)).toBe(reason);
 });
+
+test.each([
+  ["secret", "old"],
+  ["new", "secret"],
+])("a file is found with the secrets %s and %s", async (secret, secondSecret) => {
+  await using gitlab = await startGitlab("secret");
+  gitlab.largeFiles.set("project-1 abc", (response) => response.end("content"));
+  const files = new GitlabLfs({ ...settings, url: gitlab.url, secret, secondSecret }, { get: startDownload, clock: systemClock });
+  const file = await files.open("project-1", "abc", neverAborted);
+  expect(String(file && (await readAll(file.content)))).toBe("content");
+});

@@ -42,3 +42,20 @@ test("a proxy gets its user, and GitLab's certificate is checked with the given 
   const { headers, route } = await sent({ user: "u", password: "p", ca: "PEM" });
   expect([headers["Authorization"], route]).toEqual([`Basic ${Buffer.from("u:p").toString("base64")}`, { ca: "PEM" }]);
 });
+
+test.each([
+  [401, { message: "401 Unauthorized" }, ["s", "second"]],
+  [401, { status: false, message: "You are not allowed to push" }, ["s"]],
+  [500, {}, ["s"]],
+  [200, {}, ["s"]],
+])("after %i %j, the secrets that GitLab has seen are %j", async (status, body, secrets) => {
+  const header = "Gitlab-Shell-Api-Request";
+  const tokens: unknown[] = [];
+  const post: HttpPost = async (_url, _body, headers) => {
+    tokens.push(headers[header]);
+    return tokens.length === 1 ? { status, body: JSON.stringify(body) } : { status: 200, body: "{}" };
+  };
+  const client = new GitlabClient({ ...options, secondSecret: "second" }, { post, clock: { ...systemClock, now: () => 0 } });
+  expect((await client.request("/allowed", {}, unknownCaller, neverAborted)).status).toBe(secrets.length === 1 ? status : 200);
+  expect(tokens).toEqual(secrets.map((secret) => gitlabRequest({ ...options, secret }, "", 0).headers[header]));
+});
