@@ -15,6 +15,7 @@ export function httpAuthMethodOf(value: ValueIfSet): Exclude<Values["http.auth"]
 export function httpAccessConfig(value: ValueOf, passwordFile: string | undefined): Config["httpAccess"] {
   return {
     auth: httpAuth(value, passwordFile),
+    isSuspended: (value("http.auth") === undefined && value("auth.token") !== undefined && value("auth.transitioning")) || undefined,
     tokenKeys: value("http.token_keys"),
     names: value("http.names"),
     trustedProxies: value("http.trusted_proxies"),

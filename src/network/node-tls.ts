@@ -77,6 +77,11 @@ export class NodeTls {
     return this.#options.clientCaPath !== undefined;
   }
 
+  /** The client CAs in use, in PEM. */
+  get clientCa(): string | undefined {
+    return this.#files.clientCa;
+  }
+
   /** Records a failed TLS handshake on one of the node's listeners. */
   handshakeFailed(error: Error, address: string | undefined): void {
     this.#failedHandshakes.add();

@@ -19,6 +19,7 @@ interface NodeFactsDeps {
   readonly standalone: boolean;
   readonly storageNames: readonly string[];
   readonly disks: DiskWatch;
+  readonly authentication: readonly NodeCheck[];
   readonly listeners: () => ListenerFacts;
 }
 
@@ -51,7 +52,11 @@ export function nodeFacts({ name, git, clock, status, tasks }: NodeParts, deps: 
         ...failed("storages", mode.presence?.storageError ?? ""),
       ],
     }),
-    diagnostics: () => [...(mode.presence?.repositories.checks ?? []), ...failed("background_tasks", tasks.problems.join(" | "))],
+    diagnostics: () => [
+      ...deps.authentication,
+      ...(mode.presence?.repositories.checks ?? []),
+      ...failed("background_tasks", tasks.problems.join(" | ")),
+    ],
   };
 }
 

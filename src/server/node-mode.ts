@@ -31,6 +31,8 @@ export interface NodePresence {
   readonly warmer?: Warmer;
   readonly publicObjects?: PublicObjects | undefined;
   readonly database?: LoadBalancer | undefined;
+  /** Reads the secret that all nodes share through the store. Absent on a standalone node. Errors: `store_unavailable`, `corrupt`. */
+  readonly readStoreSecret?: (signal: AbortSignal) => Promise<string>;
   /** "" for a node that is not in a cluster. */
   readonly clusterId: string;
   /** HOST:PORT; "" for a node that does not gossip. */

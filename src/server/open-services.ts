@@ -10,12 +10,14 @@ import { createMetrics } from "../observability/index.ts";
 import { acceptedTokens, HttpAccess, type HttpAccessDeps, postJson, RepositoryTokens } from "../policy/auth/index.ts";
 import { CallLimits } from "../policy/limits/index.ts";
 import { createGitSessions, createSmartHttp } from "../repository/index.ts";
+import { checkAuthentication } from "./check-authentication.ts";
 import { disposeAsync } from "./close-stack.ts";
 import { DiskWatch, disksOf } from "./disk-watch.ts";
 import { drainProgress, type ListenerFacts, nodeFacts } from "./node-facts.ts";
 import type { NodeMode, NodePresence } from "./node-mode.ts";
 import type { NodeParts } from "./node-parts.ts";
 import { lfsObjectFinder } from "./open-lfs.ts";
+import { openSettingsCheck } from "./settings/open-settings-check.ts";
 import { storageClient } from "./storage-client.ts";
 
 /** What the handlers of both listeners use. */
@@ -86,7 +88,8 @@ export async function openServices(
     bootstrap: (storeProbe, signal) => mode.presence?.bootstrap(storeProbe, signal),
     database: () => mode.presence?.database,
 
-    node: nodeFacts(parts, { mode, standalone, storageNames, disks, listeners }),
+    node: nodeFacts(parts, { mode, standalone, storageNames, disks, listeners, authentication: checkAuthentication(config) }),
+    settings: await openSettingsCheck(config, parts, mode, httpAccess),
     drain: () => {
       status.drainRequested.resolve();
       return progress;
@@ -105,12 +108,16 @@ function refuseTokens(): never {
 /** Opens the access control of the HTTP listener. Errors: `bad_config` if the password file cannot be read. */
 export function openHttpAccess(config: Config, deps: Omit<HttpAccessDeps, "post">): Promise<HttpAccess> {
   const { http, https, advertiseHost, advertiseHttp, httpAccess, auth } = config;
+  const { clock, random, logger, metrics, tokens } = deps;
   const advertised = [https?.host, advertiseHost, advertiseHttp && new URL(advertiseHttp).hostname].filter((name) => name !== undefined);
   const names = [hostname(), http.host, ...advertised, ...httpAccess.names];
-  const relayKeys = [...acceptedTokens(auth), ...httpAccess.tokenKeys];
+  // While the token is being introduced, an owner may not have it yet.
+  const [sentTokens, unsentRelayKeys] = auth.transitioning ? [[], acceptedTokens(auth)] : [acceptedTokens(auth), []];
+  const relayKeys = [...sentTokens, ...httpAccess.tokenKeys];
   // A program can give HTTP a secret of its own, which the tokens of gRPC do not replace.
   const secondSecret = httpAccess.auth?.method === "token" && httpAccess.auth.secret === auth.token ? auth.secondToken : undefined;
-  return HttpAccess.open({ names, auth: httpAccess.auth, secondSecret, relayKeys }, { ...deps, post: postJson });
+  const options = { names, auth: httpAccess.auth, secondSecret, relayKeys, unsentRelayKeys };
+  return HttpAccess.open(options, { clock, random, logger, metrics, tokens, post: postJson });
 }
 
 /** Opens the sink of server-side backups, or returns why the URL is unusable: the node serves without one. */

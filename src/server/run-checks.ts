@@ -9,6 +9,7 @@ import { createGit } from "../git/index.ts";
 import { describeClockSkew, openObjectStore, readStoreTime, redactStoreUrl, selfTestStore } from "../objectstore/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../observability/index.ts";
 import { admitCopy, readStoreIdentity, type UnservedCopy } from "../storage/index.ts";
+import { checkAuthentication } from "./check-authentication.ts";
 import { checkMembership } from "./check-membership.ts";
 import { problemWithStorage } from "./check-storages.ts";
 import { defaultDataDir } from "./data-dir/choose-data-dir.ts";
@@ -41,6 +42,7 @@ export async function* runChecks(config: Config): AsyncGenerator<CheckResult> {
     yield await check("membership", (signal) => checkMembership(config, parts, signal));
   }
   for (const access of describeAccess(config)) yield { ...access, ok: true };
+  yield* checkAuthentication(config);
   yield await check("http_access", () => describeHttpAccess(config));
   if (config.tls.certificatePath !== undefined) yield await check("tls", () => describeTls(config));
 }

@@ -40,7 +40,7 @@ export { canStoreCommitGraph, generationLimits } from "./records/generation-code
 export { type ArtifactExt, outboxPrefix, parseArtifactName, revokedTokensPrefix } from "./records/keys.ts";
 export { coveredObjects, layerOf, objectsFromBase, packRoles, packsInRoles } from "./records/labels.ts";
 export { type ChainRecord, maxNewChainRecordBytes, RecordChain } from "./records/record-chain.ts";
-export { readClusterId, readOrCreateClusterId, unopenedCopy } from "./records/recorded-id.ts";
+export { readClusterId, readOrCreateClusterId, readOrCreateUrlSecret, unopenedCopy } from "./records/recorded-id.ts";
 export { parseRevocationKey, type Revocation, revocationOf } from "./records/revocation-key.ts";
 export { isOptional } from "./repair/drop-optional.ts";
 export {

@@ -279,6 +279,7 @@ const calls: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
   },
   "gitaly_gossip.v1.ClusterService/Bootstrap": (scene) => onlyInCluster(scene, scene.client.cluster.bootstrap({ node: "test" })),
   "gitaly_gossip.v1.ClusterService/Probe": (scene) => onlyInCluster(scene, scene.client.cluster.probe({})),
+  "gitaly_gossip.v1.ClusterService/DigestSettings": (scene) => onlyInCluster(scene, scene.client.cluster.digestSettings({})),
   "gitaly_gossip.v1.ClusterService/RecallLease": (scene) => onlyInCluster(scene, scene.client.cluster.recallLease({})),
   "gitaly_gossip.v1.ClusterService/DialBack": (scene) => {
     const { node: name, grpc: grpcAddress, gossip: gossipAddress } = scene.facts;

@@ -21,6 +21,8 @@ export interface Signer {
   readonly committer: { readonly name: ByteString; readonly email: ByteString } | undefined;
   /** The public part of the current key; undefined if the node has none. */
   readonly publicKey?: ByteString | undefined;
+  /** The public parts of the current key and the rotated ones. */
+  readonly knownKeys?: readonly ByteString[];
   /** Returns undefined if the node has no key. Errors: those of `SigningKey.sign`. */
   sign(text: Uint8Array, signal: AbortSignal): Promise<ByteString | undefined>;
   /** Whether the current key or a rotated one made `signature` for `text`. Errors: those of `sign`. */
@@ -57,6 +59,7 @@ export async function openSigner(
     openKeyring: (publicKeys, signal) => openKeyring(publicKeys, verifying, signal),
     committer: name?.trim() && email?.trim() ? { name: toByteString(name), email: toByteString(email) } : undefined,
     publicKey: current?.publicKey,
+    knownKeys: keys.map((key) => key.publicKey),
     sign: async (text, signal) => await current?.sign(text, signal),
     hasSigned: async (text, signature, signal) => {
       for (const key of keys) if (await key.hasSigned(text, signature, signal)) return true;

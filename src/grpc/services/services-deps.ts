@@ -9,6 +9,7 @@ import type { RepositoryTokens } from "../../policy/auth/index.ts";
 import type { BootstrapResponse } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import type { DialBackRequest__Output } from "../../proto/gen/gitaly_gossip/v1/DialBackRequest.ts";
 import type { DialBackResponse } from "../../proto/gen/gitaly_gossip/v1/DialBackResponse.ts";
+import type { DigestSettingsResponse } from "../../proto/gen/gitaly_gossip/v1/DigestSettingsResponse.ts";
 import type { ProbeRequest__Output } from "../../proto/gen/gitaly_gossip/v1/ProbeRequest.ts";
 import type { ProbeResponse } from "../../proto/gen/gitaly_gossip/v1/ProbeResponse.ts";
 import type { GitSessions, Repositories, SmartHttp } from "../../repository/index.ts";
@@ -107,6 +108,14 @@ export interface PeerProbes {
   dialBack(request: DialBackRequest__Output, signal: AbortSignal): Promise<DialBackResponse>;
 }
 
+/** The settings that decide access and acceptance, which all nodes must share. */
+interface ComparedSettings {
+  /** Errors: `node_unavailable` until the node has found its store, `store_unavailable`. */
+  digest(signal: AbortSignal): Promise<DigestSettingsResponse>;
+  /** Compares them with those of the other members. Empty if there are none. */
+  compare(signal: AbortSignal): Promise<readonly NodeCheck[]>;
+}
+
 /** The holder of this node's read lease. */
 export interface LeaseHolder {
   /** Notes that the generations up to `n` are recalled. Returns false if the lease is not this process's. */
@@ -150,6 +159,7 @@ export interface ServicesDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly node: NodeFacts;
+  readonly settings: ComparedSettings;
   /** Whether the node serves directories on its own disks and is not part of a cluster. */
   readonly standalone: boolean;
   /** The storages that requests may name, the default one first. */

@@ -15,6 +15,8 @@ export interface HttpAccessOptions {
   readonly secondSecret?: string | undefined;
   /** Secrets shared by all nodes of the cluster. With them, a node trusts the principals that another has authenticated. */
   readonly relayKeys: readonly string[];
+  /** Further such secrets, which some nodes may lack. This node does not sign with them. */
+  readonly unsentRelayKeys?: readonly string[];
 }
 
 export interface HttpAccessDeps extends HttpAuthenticatorDeps {
@@ -38,13 +40,13 @@ export class HttpAccess {
   readonly #authenticator: HttpAuthenticator | undefined;
 
   private constructor(
-    { names, relayKeys }: HttpAccessOptions,
+    { names, relayKeys, unsentRelayKeys }: HttpAccessOptions,
     { tokens, clock }: HttpAccessDeps,
     authenticator: HttpAuthenticator | undefined,
   ) {
     this.#names = new Set(names.map((name) => name.toLowerCase()));
     this.#tokens = tokens;
-    this.#relays = new RelayCredentials(relayKeys, clock);
+    this.#relays = new RelayCredentials(relayKeys, clock, unsentRelayKeys);
     this.#authenticator = authenticator;
   }
 
@@ -56,6 +58,11 @@ export class HttpAccess {
   /** Whether authentication is enabled. */
   get requiresAuth(): boolean {
     return this.#authenticator !== undefined;
+  }
+
+  /** The password hashes by user that apply now. Undefined without a password file. */
+  async passwordHashes(): Promise<ReadonlyMap<string, string> | undefined> {
+    return await this.#authenticator?.passwordHashes?.();
   }
 
   /**

@@ -44,6 +44,8 @@ export interface HttpAuthenticator {
    * failed attempts, `node_unavailable` if no decision is possible now.
    */
   admit(request: AuthRequest, signal: AbortSignal): Promise<Pick<Principal, "user" | "maxPackBytes">>;
+  /** The hashes by user that apply now, if it uses a password file. */
+  readonly passwordHashes?: () => Promise<ReadonlyMap<string, string>>;
 }
 
 /**

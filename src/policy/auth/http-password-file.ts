@@ -66,8 +66,13 @@ export class PasswordFile {
     return file;
   }
 
-  /** A user's password hash, at most a second stale. If the file cannot be read, its last content applies. */
+  /** A user's entry in {@link hashes}. */
   async hashOf(user: string): Promise<string | undefined> {
+    return (await this.hashes()).get(user);
+  }
+
+  /** The password hashes by user, at most a second stale. If the file cannot be read, its last content applies. */
+  async hashes(): Promise<PasswordList["hashes"]> {
     const { clock, logger } = this.#deps;
     if (clock.monotonic() - this.#checkedAtMs >= recheckMs) {
       this.#reloading ??= this.#reloadIfChanged()
@@ -77,7 +82,7 @@ export class PasswordFile {
         });
       await this.#reloading;
     }
-    return this.#list.hashes.get(user);
+    return this.#list.hashes;
   }
 
   async #reloadIfChanged(): Promise<void> {

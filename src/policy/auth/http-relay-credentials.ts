@@ -15,10 +15,12 @@ type Payload = Principal & { readonly madeMs: number; readonly secondSignature?:
 /** Signed proof that a node has admitted a principal, for one kind of request to one repository. */
 export class RelayCredentials {
   readonly #keys: readonly string[];
+  readonly #verifyingKeys: readonly string[];
   readonly #clock: Clock;
 
-  /** The nodes share the keys. The first one signs, and all of them verify. */
-  constructor(keys: readonly string[], clock: Clock) {
+  /** The nodes share the keys. The first one signs, and all of them verify. `unsentKeys` only verify. */
+  constructor(keys: readonly string[], clock: Clock, unsentKeys: readonly string[] = []) {
+    this.#verifyingKeys = [...keys, ...unsentKeys].flatMap(secretForms);
     this.#keys = keys;
     this.#clock = clock;
   }
@@ -42,7 +44,7 @@ export class RelayCredentials {
     const isSigned = (text: string, given: unknown) => {
       const bytes = Buffer.from(typeof given === "string" ? given : "");
       // All keys are tried, so that timing does not reveal which one matches.
-      const expected = this.#keys.flatMap(secretForms).map((key) => Buffer.from(sign(text, method, operation, key)));
+      const expected = this.#verifyingKeys.map((key) => Buffer.from(sign(text, method, operation, key)));
       return expected.filter((one) => one.length === bytes.length && timingSafeEqual(one, bytes)).length > 0;
     };
     if (!isSigned(payload, signature) && !isSigned(encode(claims), secondSignature)) {

@@ -33,7 +33,8 @@ export async function openHttpAuthenticator(
 ): Promise<HttpAuthenticator> {
   if (auth.method === "webhook") return new Webhook(auth, deps);
   if (auth.method === "token") return secretAuthenticator(auth.secret, secondSecret, deps.metrics);
-  return passwordAuthenticator(new Passwords({ ...deps, file: await PasswordFile.open(auth.passwordFile, deps) }));
+  const file = await PasswordFile.open(auth.passwordFile, deps);
+  return { ...passwordAuthenticator(new Passwords({ ...deps, file })), passwordHashes: () => file.hashes() };
 }
 
 function passwordAuthenticator(passwords: Passwords): HttpAuthenticator {

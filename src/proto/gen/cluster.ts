@@ -38,6 +38,8 @@ import type { DatabaseStatusRequest as _gitaly_gossip_v1_DatabaseStatusRequest, 
 import type { DatabaseStatusResponse as _gitaly_gossip_v1_DatabaseStatusResponse, DatabaseStatusResponse__Output as _gitaly_gossip_v1_DatabaseStatusResponse__Output } from './gitaly_gossip/v1/DatabaseStatusResponse.ts';
 import type { DialBackRequest as _gitaly_gossip_v1_DialBackRequest, DialBackRequest__Output as _gitaly_gossip_v1_DialBackRequest__Output } from './gitaly_gossip/v1/DialBackRequest.ts';
 import type { DialBackResponse as _gitaly_gossip_v1_DialBackResponse, DialBackResponse__Output as _gitaly_gossip_v1_DialBackResponse__Output } from './gitaly_gossip/v1/DialBackResponse.ts';
+import type { DigestSettingsRequest as _gitaly_gossip_v1_DigestSettingsRequest, DigestSettingsRequest__Output as _gitaly_gossip_v1_DigestSettingsRequest__Output } from './gitaly_gossip/v1/DigestSettingsRequest.ts';
+import type { DigestSettingsResponse as _gitaly_gossip_v1_DigestSettingsResponse, DigestSettingsResponse__Output as _gitaly_gossip_v1_DigestSettingsResponse__Output } from './gitaly_gossip/v1/DigestSettingsResponse.ts';
 import type { DrainRequest as _gitaly_gossip_v1_DrainRequest, DrainRequest__Output as _gitaly_gossip_v1_DrainRequest__Output } from './gitaly_gossip/v1/DrainRequest.ts';
 import type { DrainResponse as _gitaly_gossip_v1_DrainResponse, DrainResponse__Output as _gitaly_gossip_v1_DrainResponse__Output } from './gitaly_gossip/v1/DrainResponse.ts';
 import type { Endpoints as _gitaly_gossip_v1_Endpoints, Endpoints__Output as _gitaly_gossip_v1_Endpoints__Output } from './gitaly_gossip/v1/Endpoints.ts';
@@ -175,6 +177,8 @@ export interface ProtoGrpcType {
       DatabaseStatusResponse: MessageTypeDefinition<_gitaly_gossip_v1_DatabaseStatusResponse, _gitaly_gossip_v1_DatabaseStatusResponse__Output>
       DialBackRequest: MessageTypeDefinition<_gitaly_gossip_v1_DialBackRequest, _gitaly_gossip_v1_DialBackRequest__Output>
       DialBackResponse: MessageTypeDefinition<_gitaly_gossip_v1_DialBackResponse, _gitaly_gossip_v1_DialBackResponse__Output>
+      DigestSettingsRequest: MessageTypeDefinition<_gitaly_gossip_v1_DigestSettingsRequest, _gitaly_gossip_v1_DigestSettingsRequest__Output>
+      DigestSettingsResponse: MessageTypeDefinition<_gitaly_gossip_v1_DigestSettingsResponse, _gitaly_gossip_v1_DigestSettingsResponse__Output>
       DrainRequest: MessageTypeDefinition<_gitaly_gossip_v1_DrainRequest, _gitaly_gossip_v1_DrainRequest__Output>
       DrainResponse: MessageTypeDefinition<_gitaly_gossip_v1_DrainResponse, _gitaly_gossip_v1_DrainResponse__Output>
       Endpoints: MessageTypeDefinition<_gitaly_gossip_v1_Endpoints, _gitaly_gossip_v1_Endpoints__Output>

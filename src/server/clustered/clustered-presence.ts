@@ -11,6 +11,7 @@ import type { Config } from "../../config/index.ts";
 import { redactStoreUrl } from "../../objectstore/index.ts";
 import type { BootstrapResponse } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import { AuditedRepositories } from "../../repository/index.ts";
+import { readOrCreateUrlSecret } from "../../storage/index.ts";
 import { describeDatabase, urlsForPeers } from "../database/open-database.ts";
 import type { NodePresence } from "../node-mode.ts";
 import type { NodeParts } from "../node-parts.ts";
@@ -31,6 +32,7 @@ export function clusteredPresence(config: Config, parts: NodeParts, cluster: Clu
     leases,
     warmer: takeover.warmer,
     publicObjects: served.publicObjects,
+    readStoreSecret: (signal) => readOrCreateUrlSecret(stored.store, parts.random, signal),
     get storageError() {
       return stored.fence.refusal;
     },

@@ -69,7 +69,10 @@ export async function writeMoveMark(store: ObjectStore, clusterId: string, targe
   await store.put(clusterIdKey, Buffer.from(`moved ${clusterId} to ${target.clusterId} ${description}\n`), signal);
 }
 
-/** The secret with which all nodes of a cluster sign URLs. Only those who can read the store know it. Errors: `store_unavailable`, `corrupt`. */
+/**
+ * The secret with which all nodes of a cluster sign URLs and digest their settings. Only those who can read the store know it. Errors:
+ * `store_unavailable`, `corrupt`.
+ */
 export async function readOrCreateUrlSecret(store: ObjectStore, random: Random, signal: AbortSignal): Promise<string> {
   return (await readOrCreate(store, urlSecretKey, () => randomHex(random, idByteCount), signal)).id;
 }

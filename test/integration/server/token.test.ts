@@ -6,6 +6,7 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { until } from "../../support/base/until.ts";
+import { nodeCommand } from "../../support/cli/node-command.ts";
 import { entryPoints } from "../../support/policy/entry-points.ts";
 import { basic } from "../../support/policy/http-users.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
@@ -167,6 +168,9 @@ test("at every moment of a rotation, each node admits and relays its two tokens,
         expect(seen, `${secret} at (${entry.tokens}) for (${owner.tokens})`).toEqual(isAccepted ? served : [401, refusal, refusal, 401]);
       }
     }
+    const { stdout } = await nodeCommand(b.node.server.info.grpc, ["status"], token(tokens[0] ?? ""));
+    expect(stdout).toMatch(a.tokens === tokens ? /^ok +settings/m : /^note +settings.* auth\.token differs on .*rotation in progress/m);
+    expect(/^note +authentication.* rotation in progress/m.test(stdout)).toBe(tokens.length === 2);
     const counted = (await b.node.metrics()).match(/^gitaly_second_token_requests_total.*/gm)?.sort() ?? [];
     const series = [expect.stringMatching(/protocol="grpc"} [1-9]/), 'gitaly_second_token_requests_total{protocol="http"} 2'];
     expect(counted).toEqual(tokens.length === 2 ? series : []);

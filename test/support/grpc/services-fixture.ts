@@ -194,6 +194,7 @@ export class ServicesFixture {
       view: () => this.#view,
       routingView: () => this.#view,
       probes: () => this.probes,
+      settings: { digest: async () => ({}), compare: async () => [] },
       leases: () => this.leases,
       onViewChange: (listener) => {
         this.listeners.add(listener);

@@ -4,7 +4,9 @@ import { callStatusOf } from "../errors.ts";
 import type { Interceptor, RpcMethod, ServerCall } from "../server-call.ts";
 
 const periodic = new Set(
-  ["Status", "Probe", "DialBack", "RecallLease", "Bootstrap"].map((method) => `gitaly_gossip.v1.ClusterService/${method}`),
+  ["Status", "Probe", "DialBack", "DigestSettings", "RecallLease", "Bootstrap"].map(
+    (method) => `gitaly_gossip.v1.ClusterService/${method}`,
+  ),
 );
 
 export interface CallOutcome {

@@ -8,6 +8,7 @@ import { collectGarbage } from "./collect-garbage.ts";
 import { createRepositoryToken } from "./create-repository-token.ts";
 import { databaseStatus } from "./database-status.ts";
 import { dialBack } from "./dial-back.ts";
+import { digestSettings } from "./digest-settings.ts";
 import { drain } from "./drain.ts";
 import { findMissingLfsObjects } from "./find-missing-lfs-objects.ts";
 import { getRepository } from "./get-repository.ts";
@@ -43,6 +44,7 @@ export function clusterService(deps: ServicesDeps): ServiceHandlers {
     Bootstrap: onlyInCluster(deps, bootstrap(deps)),
     Probe: onlyInCluster(deps, probe(deps)),
     DialBack: onlyInCluster(deps, dialBack(deps)),
+    DigestSettings: onlyInCluster(deps, digestSettings(deps)),
     RecallLease: onlyInCluster(deps, recallLease(deps)),
     ListMembers: onlyInCluster(deps, listMembers(deps)),
     Route: onlyInCluster(deps, route(deps)),

@@ -1,17 +1,18 @@
-import type { ResponseOf } from "../../server/index.ts";
+import type { CallContext, RequestOf, ResponseOf } from "../../server/index.ts";
 import type { NodeCheck, ServicesDeps } from "../services-deps.ts";
 import { drainMessage } from "./drain-message.ts";
 
-/** Status: this node's state. The call responds from memory and probes nothing. */
-export function status(deps: Pick<ServicesDeps, "node" | "view" | "database" | "clock" | "standalone">) {
-  return async (): Promise<ResponseOf<"Status">> => {
+/** Status: this node's state. Unless the caller asks for a comparison of settings, the call responds from memory and probes nothing. */
+export function status(deps: Pick<ServicesDeps, "node" | "view" | "database" | "clock" | "standalone" | "settings">) {
+  return async (request?: RequestOf<"Status">, call?: Pick<CallContext, "signal">): Promise<ResponseOf<"Status">> => {
+    const compared = request?.compareSettings && call ? await deps.settings.compare(call.signal) : [];
     const { node } = deps;
     const { members, ring } = deps.view();
     const { state, checks } = node.state();
     const locations = node.locations();
     const drain = node.drainProgress();
     const all = new Map<string, NodeCheck>(
-      [...node.diagnostics(), ...discoveryCheck(deps.database()), ...checks].map((check) => [check.name, check]),
+      [...node.diagnostics(), ...discoveryCheck(deps.database()), ...checks, ...compared].map((check) => [check.name, check]),
     );
     return {
       node: node.name,

@@ -1,5 +1,6 @@
 import { hostname } from "node:os";
 import { expect, test } from "vitest";
+import { neverAborted } from "../../../../src/base/index.ts";
 import { loadConfig } from "../../../../src/config/index.ts";
 import { openHttpAccess } from "../../../../src/server/open-services.ts";
 import { configInput } from "../../../support/config/config-input.ts";
@@ -19,4 +20,14 @@ test("a password file that cannot be read ends the start", async () => {
   const env = { GITALY_HTTP_AUTH: "basic", GITALY_HTTP_PASSWORD_FILE: "none/users" };
   const opening = openHttpAccess(loadConfig(configInput({ env })), accessDeps());
   await expect(opening).rejects.toMatchObject({ code: "bad_config", fields: { key: "http.password_file", errno: "ENOENT" } });
+});
+
+test("while the token is introduced, a node admits requests that are relayed with it, but relays none with it", async () => {
+  const open = (env: Record<string, string>) => openHttpAccess(loadConfig(configInput({ env })), accessDeps());
+  const enforcing = await open({ GITALY_AUTH_TOKEN: "t" });
+  const transitioning = await open({ GITALY_AUTH_TOKEN: "t", GITALY_AUTH_TRANSITIONING: "true" });
+  const [request, read, ada] = [{ headers: {}, socket: {} }, { access: "read" }, { user: "ada", address: "10.0.0.7" }] as const;
+  expect(transitioning.relayHeaders(request, read, ada)).toBeUndefined();
+  const headers = enforcing.relayHeaders(request, read, ada) ?? {};
+  expect(await transitioning.admit({ ...request, headers }, read, neverAborted)).toEqual(ada);
 });

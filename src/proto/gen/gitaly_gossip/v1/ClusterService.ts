@@ -18,6 +18,8 @@ import type { DatabaseStatusRequest as _gitaly_gossip_v1_DatabaseStatusRequest, 
 import type { DatabaseStatusResponse as _gitaly_gossip_v1_DatabaseStatusResponse, DatabaseStatusResponse__Output as _gitaly_gossip_v1_DatabaseStatusResponse__Output } from '../../gitaly_gossip/v1/DatabaseStatusResponse.ts';
 import type { DialBackRequest as _gitaly_gossip_v1_DialBackRequest, DialBackRequest__Output as _gitaly_gossip_v1_DialBackRequest__Output } from '../../gitaly_gossip/v1/DialBackRequest.ts';
 import type { DialBackResponse as _gitaly_gossip_v1_DialBackResponse, DialBackResponse__Output as _gitaly_gossip_v1_DialBackResponse__Output } from '../../gitaly_gossip/v1/DialBackResponse.ts';
+import type { DigestSettingsRequest as _gitaly_gossip_v1_DigestSettingsRequest, DigestSettingsRequest__Output as _gitaly_gossip_v1_DigestSettingsRequest__Output } from '../../gitaly_gossip/v1/DigestSettingsRequest.ts';
+import type { DigestSettingsResponse as _gitaly_gossip_v1_DigestSettingsResponse, DigestSettingsResponse__Output as _gitaly_gossip_v1_DigestSettingsResponse__Output } from '../../gitaly_gossip/v1/DigestSettingsResponse.ts';
 import type { DrainRequest as _gitaly_gossip_v1_DrainRequest, DrainRequest__Output as _gitaly_gossip_v1_DrainRequest__Output } from '../../gitaly_gossip/v1/DrainRequest.ts';
 import type { DrainResponse as _gitaly_gossip_v1_DrainResponse, DrainResponse__Output as _gitaly_gossip_v1_DrainResponse__Output } from '../../gitaly_gossip/v1/DrainResponse.ts';
 import type { FindMissingLfsObjectsRequest as _gitaly_gossip_v1_FindMissingLfsObjectsRequest, FindMissingLfsObjectsRequest__Output as _gitaly_gossip_v1_FindMissingLfsObjectsRequest__Output } from '../../gitaly_gossip/v1/FindMissingLfsObjectsRequest.ts';
@@ -145,6 +147,15 @@ export interface ClusterServiceClient extends grpc.Client {
   dialBack(argument: _gitaly_gossip_v1_DialBackRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_DialBackResponse__Output>): grpc.ClientUnaryCall;
   dialBack(argument: _gitaly_gossip_v1_DialBackRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_DialBackResponse__Output>): grpc.ClientUnaryCall;
   dialBack(argument: _gitaly_gossip_v1_DialBackRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_DialBackResponse__Output>): grpc.ClientUnaryCall;
+  
+  DigestSettings(argument: _gitaly_gossip_v1_DigestSettingsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_DigestSettingsResponse__Output>): grpc.ClientUnaryCall;
+  DigestSettings(argument: _gitaly_gossip_v1_DigestSettingsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_DigestSettingsResponse__Output>): grpc.ClientUnaryCall;
+  DigestSettings(argument: _gitaly_gossip_v1_DigestSettingsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_DigestSettingsResponse__Output>): grpc.ClientUnaryCall;
+  DigestSettings(argument: _gitaly_gossip_v1_DigestSettingsRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_DigestSettingsResponse__Output>): grpc.ClientUnaryCall;
+  digestSettings(argument: _gitaly_gossip_v1_DigestSettingsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_DigestSettingsResponse__Output>): grpc.ClientUnaryCall;
+  digestSettings(argument: _gitaly_gossip_v1_DigestSettingsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_DigestSettingsResponse__Output>): grpc.ClientUnaryCall;
+  digestSettings(argument: _gitaly_gossip_v1_DigestSettingsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_DigestSettingsResponse__Output>): grpc.ClientUnaryCall;
+  digestSettings(argument: _gitaly_gossip_v1_DigestSettingsRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_DigestSettingsResponse__Output>): grpc.ClientUnaryCall;
   
   Drain(argument: _gitaly_gossip_v1_DrainRequest, metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_DrainResponse__Output>;
   Drain(argument: _gitaly_gossip_v1_DrainRequest, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_DrainResponse__Output>;
@@ -376,6 +387,8 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
   
   DialBack: grpc.handleUnaryCall<_gitaly_gossip_v1_DialBackRequest__Output, _gitaly_gossip_v1_DialBackResponse>;
   
+  DigestSettings: grpc.handleUnaryCall<_gitaly_gossip_v1_DigestSettingsRequest__Output, _gitaly_gossip_v1_DigestSettingsResponse>;
+  
   Drain: grpc.handleServerStreamingCall<_gitaly_gossip_v1_DrainRequest__Output, _gitaly_gossip_v1_DrainResponse>;
   
   FindMissingLfsObjects: grpc.handleUnaryCall<_gitaly_gossip_v1_FindMissingLfsObjectsRequest__Output, _gitaly_gossip_v1_FindMissingLfsObjectsResponse>;
@@ -441,6 +454,7 @@ export interface ClusterServiceDefinition extends grpc.ServiceDefinition {
   CreateRepositoryToken: MethodDefinition<_gitaly_gossip_v1_CreateRepositoryTokenRequest, _gitaly_gossip_v1_CreateRepositoryTokenResponse, _gitaly_gossip_v1_CreateRepositoryTokenRequest__Output, _gitaly_gossip_v1_CreateRepositoryTokenResponse__Output>
   DatabaseStatus: MethodDefinition<_gitaly_gossip_v1_DatabaseStatusRequest, _gitaly_gossip_v1_DatabaseStatusResponse, _gitaly_gossip_v1_DatabaseStatusRequest__Output, _gitaly_gossip_v1_DatabaseStatusResponse__Output>
   DialBack: MethodDefinition<_gitaly_gossip_v1_DialBackRequest, _gitaly_gossip_v1_DialBackResponse, _gitaly_gossip_v1_DialBackRequest__Output, _gitaly_gossip_v1_DialBackResponse__Output>
+  DigestSettings: MethodDefinition<_gitaly_gossip_v1_DigestSettingsRequest, _gitaly_gossip_v1_DigestSettingsResponse, _gitaly_gossip_v1_DigestSettingsRequest__Output, _gitaly_gossip_v1_DigestSettingsResponse__Output>
   Drain: MethodDefinition<_gitaly_gossip_v1_DrainRequest, _gitaly_gossip_v1_DrainResponse, _gitaly_gossip_v1_DrainRequest__Output, _gitaly_gossip_v1_DrainResponse__Output>
   FindMissingLfsObjects: MethodDefinition<_gitaly_gossip_v1_FindMissingLfsObjectsRequest, _gitaly_gossip_v1_FindMissingLfsObjectsResponse, _gitaly_gossip_v1_FindMissingLfsObjectsRequest__Output, _gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output>
   GetRepository: MethodDefinition<_gitaly_gossip_v1_GetRepositoryRequest, _gitaly_gossip_v1_GetRepositoryResponse, _gitaly_gossip_v1_GetRepositoryRequest__Output, _gitaly_gossip_v1_GetRepositoryResponse__Output>

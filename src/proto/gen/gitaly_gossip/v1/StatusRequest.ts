@@ -2,7 +2,11 @@
 
 
 export interface StatusRequest {
+  'compareSettings'?: (boolean);
+  '_compareSettings'?: "compareSettings";
 }
 
 export interface StatusRequest__Output {
+  'compareSettings'?: (boolean);
+  '_compareSettings'?: "compareSettings";
 }
