@@ -1,4 +1,5 @@
 import { CodedError, type Fields } from "../base/index.ts";
+import { type TlsFailure, tlsFailureOf } from "../network/index.ts";
 import { plain } from "./output.ts";
 
 /** The command line is wrong; ends with exit code 2. */
@@ -54,7 +55,7 @@ function explainCoded(error: CodedError, addr: string | undefined): ErrorOutput 
       return { lines: withHint(line, "check that the token is this cluster's, and that this machine's clock is correct"), exitCode: 1 };
     case "node_unavailable":
     case "redirect_exhausted":
-      if ("tls" in error.fields) return { lines: withHint(line, caHint), exitCode: 1 };
+      if ("tls" in error.fields) return { lines: withHint(line, tlsHints[tlsFailureOf(error.fields["tls"]) ?? "unknown_ca"]), exitCode: 1 };
       // An error that names a node came from a node, so one is running.
       return { lines: withHint(line, "node" in error.fields ? undefined : unavailableHint(addr)), exitCode: 1 };
     default:
@@ -62,7 +63,13 @@ function explainCoded(error: CodedError, addr: string | undefined): ErrorOutput 
   }
 }
 
-const caHint = "if the node's certificate is signed by a private CA, give --ca-file FILE, or GITALY_TLS_CA_PATH";
+const tlsHints: Readonly<Record<TlsFailure, string>> = {
+  expired: `the node's certificate or that of its CA has expired; "gitaly check" on its host names the file`,
+  not_yet_valid: "the node's certificate is not valid yet; check this machine's clock",
+  unknown_ca: "if the node's certificate is signed by a private CA, give --ca-file FILE, or GITALY_TLS_CA_PATH",
+  wrong_name: "give --addr a host that the node's certificate covers",
+  client_certificate: "the node requires a valid client certificate from a CA in its tls.client_ca_path",
+};
 
 function inUseHint(joinWith: unknown): string {
   if (joinWith === "") return "that node is not part of a cluster; stop it first, or give this one --data-dir DIR";

@@ -71,12 +71,14 @@ export class ChannelPool {
         }
         this.#failedAt.set(address.url, this.#clock.monotonic());
         if (timedOut) this.dropConnection(address);
+        const handshakeError = tls?.handshakeError(!timedOut && state === connectivityState.TRANSIENT_FAILURE);
         throw new CodedError("node_unavailable", timedOut ? "timed out connecting to the node" : "cannot connect to the node", {
           address: address.url,
-          ...(tls?.handshakeError === undefined ? {} : { tls: tls.handshakeError }),
+          ...(handshakeError === undefined ? {} : { tls: handshakeError }),
         });
       }
     }
+    tls?.noteConnected();
     this.#failedAt.delete(address.url);
     return this.#connection(address).client;
   }

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { isIP, type Socket } from "node:net";
 import { connect } from "node:tls";
 import { CallCredentials, ChannelCredentials } from "@grpc/grpc-js";
-import { type ClientTls, secureContextOf } from "../network/index.ts";
+import { type ClientTls, clientCertificateRefused, secureContextOf } from "../network/index.ts";
 
 type Connector = ReturnType<ChannelCredentials["_createSecureConnector"]>;
 
@@ -16,6 +16,8 @@ export class TlsCredentials extends ChannelCredentials {
   readonly #host: string;
   readonly #tls: () => ClientTls;
   #handshakeError: string | undefined;
+  /** Whether the server has asked for a client certificate on a connection that has not worked yet. */
+  #awaitsVerdict = false;
 
   /** `host` is the host of the node's address. `tls` is called for each new connection. */
   constructor(host: string, tls: () => ClientTls) {
@@ -24,9 +26,14 @@ export class TlsCredentials extends ChannelCredentials {
     this.#tls = tls;
   }
 
-  /** Why the last handshake failed; undefined if it did not. */
-  get handshakeError(): string | undefined {
-    return this.#handshakeError;
+  /** Why the last handshake failed; undefined if it did not. `wasClosed`: the attempt to connect has ended before its timeout. */
+  handshakeError(wasClosed: boolean): string | undefined {
+    return this.#handshakeError ?? (wasClosed && this.#awaitsVerdict ? clientCertificateRefused : undefined);
+  }
+
+  /** Call this when the channel is ready. */
+  noteConnected(): void {
+    this.#awaitsVerdict = false;
   }
 
   override _isSecure(): boolean {
@@ -60,6 +67,8 @@ export class TlsCredentials extends ChannelCredentials {
       await once(secure, "secureConnect");
       secure.setTimeout(0, onTimeout);
       this.#handshakeError = undefined;
+      // A client learns the server's signature algorithms only from a certificate request.
+      this.#awaitsVerdict = secure.getSharedSigalgs().length > 0;
       return secure;
     } catch (error) {
       this.#handshakeError = error instanceof Error ? error.message : String(error);

@@ -206,6 +206,8 @@ export interface Config {
   };
   readonly hooks: {
     readonly customHooksDir: string | undefined;
+    /** Whether it derives from `gitlab-shell.dir`, and so need not exist. Default false. */
+    readonly customHooksDirIsDefault?: boolean | undefined;
     /** Whether a cluster runs the hooks that `SetCustomHooks` stored. Default false. */
     readonly runStored?: boolean | undefined;
     readonly timeoutMs: number;

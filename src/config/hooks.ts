@@ -14,6 +14,7 @@ export function hooksConfig(value: ValueOf, resolvePath: (path: string) => strin
   return {
     hooks: {
       customHooksDir: absolute(value("hooks.custom_hooks_dir") ?? inShellDir("hooks")),
+      ...(value("hooks.custom_hooks_dir") === undefined && shellDir !== undefined && { customHooksDirIsDefault: true }),
       runStored: value("hooks.run_stored"),
       timeoutMs: value("hooks.timeout"),
       urls: {

@@ -27,7 +27,7 @@ import { Packer } from "./packing/packer.ts";
 import { Cgroups, type CgroupsOptions } from "./processes/cgroups.ts";
 import { DirectSpawner } from "./processes/direct-spawner.ts";
 import { GitProgram } from "./processes/git-program.ts";
-import { isAtLeast, readGitVersion } from "./processes/git-version.ts";
+import { isAtLeast, programCheck, readGitVersion } from "./processes/git-version.ts";
 import { HelperSpawner } from "./processes/helper-spawner.ts";
 import { defaultProcessGateOptions, ProcessGate, type ProcessGateOptions } from "./processes/process-gate.ts";
 import { runHook } from "./processes/run-hook.ts";
@@ -131,6 +131,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     const agent = `git/${version}`;
     return {
       version,
+      checkProgram: programCheck(gate, program, all.binPath, version),
       signer,
       packer,
       memory,

@@ -43,6 +43,11 @@ export type OpenQuarantine = Pick<Quarantine, keyof Quarantine>;
 export interface Git extends AsyncDisposable {
   /** For example "2.39.5". */
   readonly version: string;
+  /**
+   * The version of the git program as it is installed now. Runs it only if its file has changed, or with `mustRun`. Errors: `bad_config`
+   * if it is gone, does not run, or is older than at the start.
+   */
+  checkProgram(signal: AbortSignal, mustRun: boolean): Promise<string>;
   /** The number of children currently serving calls. */
   readonly running: number;
   readonly signer: Signer;

@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { CodedError, startDeadline } from "../base/index.ts";
 import type { WriteToClient } from "../git/index.ts";
 import type { Tracer } from "../observability/index.ts";
@@ -13,8 +12,8 @@ import {
   undecidedRefusal,
   type WithDirectories,
 } from "./hooked-push.ts";
-import { findScripts } from "./script-files.ts";
-import { type ScriptsDeps, scriptInspectors, scriptListener } from "./scripts.ts";
+import { ScriptFinder } from "./script-finder.ts";
+import { type ScriptsDeps, scriptInspectors, scriptListener, unlistedScriptsInspector, unlistedScriptsListener } from "./scripts.ts";
 import { type WebhooksDeps, type WebhooksOptions, webhookInspectors, webhookListener } from "./webhooks.ts";
 
 export interface HooksOptions {
@@ -42,6 +41,8 @@ const defaultHooksOptions: HooksOptions = {
 export interface HooksDeps extends ScriptsDeps, WebhooksDeps {
   /** Undefined if tracing is disabled. */
   readonly tracer?: Tracer | undefined;
+  /** The finder for `customHooksDir` that the node's status reports on. Default: a new one. */
+  readonly scripts?: ScriptFinder | undefined;
 }
 
 /** The hooks of a node: the operator's programs that may refuse pushes or are notified of them. */
@@ -49,17 +50,18 @@ export class Hooks {
   readonly #options: HooksOptions;
   readonly #deps: HooksDeps;
   readonly #gitlab: GitlabClient | undefined;
+  readonly #scripts: ScriptFinder;
 
   constructor(options: Partial<HooksOptions>, deps: HooksDeps) {
     this.#options = { ...defaultHooksOptions, ...options };
     this.#deps = { ...deps, logger: deps.logger.child({ part: "hooks" }) };
     this.#gitlab = this.#options.gitlab && new GitlabClient(this.#options.gitlab, deps);
+    this.#scripts = deps.scripts ?? new ScriptFinder(this.#options);
   }
 
   /** Where the operator keeps hooks for one repository of a cluster, the same on every node. */
   dirOf(relativePath: string): string | undefined {
-    const { customHooksDir } = this.#options;
-    return customHooksDir === undefined ? undefined : join(customHooksDir, "repositories", relativePath, "custom_hooks");
+    return this.#scripts.dirOf(relativePath);
   }
 
   get asksGitlab(): boolean {
@@ -73,26 +75,39 @@ export class Hooks {
   }
 
   /**
-   * The hooks that pushes to a repository run now; undefined if there are none. `ownDirs` hold the repository's own hooks. Errors:
-   * `failed_precondition` if the hooks cannot be listed.
+   * The hooks that pushes to a repository run now; undefined if there are none. `ownDirs` hold the repository's own hooks. If scripts
+   * cannot be listed, the result refuses pushes and puts off their notifications.
    */
-  async of(ownDirs: readonly string[]): Promise<RepositoryHooks | undefined> {
-    const { customHooksDir, webhooks } = this.#options;
+  async of(ownDirs: readonly string[], use: "push" | "redelivery" = "push"): Promise<RepositoryHooks | undefined> {
+    const { webhooks } = this.#options;
     const gitlab = this.#gitlab;
-    const files = await findScripts(ownDirs, customHooksDir);
+    const scripts = await this.#scriptsOf(ownDirs, use);
     const inspectors = [
       ...(gitlab ? [gitlabAccess(gitlab)] : []),
-      ...scriptInspectors(files, this.#deps),
+      ...scripts.inspectors,
       ...(webhooks ? webhookInspectors(webhooks, this.#deps) : []),
       ...(gitlab ? [gitlabCounter(gitlab)] : []),
     ];
-    const listeners = [
-      gitlab && gitlabListener(gitlab),
-      scriptListener(files, this.#deps),
-      webhooks && webhookListener(webhooks, this.#deps),
-    ].filter((listener) => listener !== undefined);
+    const listeners = [gitlab && gitlabListener(gitlab), scripts.listener, webhooks && webhookListener(webhooks, this.#deps)].filter(
+      (listener) => listener !== undefined,
+    );
     if (inspectors.length === 0 && listeners.length === 0) return undefined;
     return new RepositoryHooks(this.#options, { ...this.#deps, inspectors, listeners });
+  }
+
+  async #scriptsOf(
+    ownDirs: readonly string[],
+    use: "push" | "redelivery",
+  ): Promise<{ readonly inspectors: readonly Inspector[]; readonly listener: Listener | undefined }> {
+    try {
+      const files = await this.#scripts.find(ownDirs);
+      // The process that took the push had the directory, or else the entry does not name this listener.
+      const mustWait = use === "redelivery" && this.#scripts.isMissing && files["post-receive"].length === 0;
+      const listener = mustWait ? unlistedScriptsListener : scriptListener(files, this.#deps);
+      return { inspectors: scriptInspectors(files, this.#deps), listener };
+    } catch (error) {
+      return { inspectors: [unlistedScriptsInspector(error, this.#deps)], listener: unlistedScriptsListener };
+    }
   }
 }
 

@@ -14,4 +14,5 @@ export {
 } from "./outbox.ts";
 export { type HookedRepositories, PushHooks, type PushHooksDeps } from "./push-hooks.ts";
 export type { EnqueuedPush, PushTarget, PushThroughHooks } from "./push-through-hooks.ts";
-export { findMisplacedScripts, findScripts } from "./script-files.ts";
+export { findMisplacedScripts } from "./script-files.ts";
+export { ScriptFinder } from "./script-finder.ts";

@@ -100,9 +100,9 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     );
   }
 
-  /** Undefined if the repository has no hooks. Errors: `failed_precondition` if that is not known. */
+  /** Undefined if the repository has no hooks. Errors: those of `hooksDirs`. */
   async begin(target: PushTarget, writeToClient: WriteToClient): Promise<PushThroughHooks | undefined> {
-    const hooks = await this.#hooksOf(target.repository, target.incarnation);
+    const hooks = await this.#hooksOf("push", target.repository, target.incarnation);
     const showObjects = (objectDir: string) => this.#deps.repositories.showObjects(target.repository, objectDir);
     return hooks && new PushThroughHooks(target, { hooks, notifier: this, writeToClient, showObjects });
   }
@@ -141,8 +141,12 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     this.task.wake(Math.max(minRecheckMs, ageMs, this.#skipped * recheckMsPerEntry));
   }
 
-  async #hooksOf(repository: RepositoryName, incarnation?: RepositoryIncarnation): Promise<RepositoryHooks | undefined> {
-    return await this.#deps.hooks.of(await this.#deps.repositories.hooksDirs(repository, incarnation));
+  async #hooksOf(
+    use: "push" | "redelivery",
+    repository: RepositoryName,
+    incarnation?: RepositoryIncarnation,
+  ): Promise<RepositoryHooks | undefined> {
+    return await this.#deps.hooks.of(await this.#deps.repositories.hooksDirs(repository, incarnation), use);
   }
 
   /** Delivers the pushes that hooks have missed, because a process died or because they did not respond. */
@@ -225,7 +229,7 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
       this.#recheck(Math.abs(clock.now() - writtenAtMs));
       if (applied.commands.length === 0) return "skipped";
     }
-    const hooks = applied.commands.length > 0 ? await this.#hooksOf(entry.repository) : undefined;
+    const hooks = applied.commands.length > 0 ? await this.#hooksOf("redelivery", entry.repository) : undefined;
     if (hooks)
       return await abortable(this.#deliver(entry, applied, hooks, () => {}).recorded, this.#superseded.signal).catch(() => "waiting");
     await outbox.remove(entry, signal);

@@ -20,6 +20,8 @@ export interface ScriptsDeps {
   readonly logger: Logger;
 }
 
+const listenerName = "scripts";
+
 /** The outcome of the hooks of one phase. The first failure skips the remaining ones. */
 interface Outcome {
   readonly end: "accepted" | "declined" | "cannot run" | "killed";
@@ -74,7 +76,7 @@ function skippedFilesNotice({ skipped }: ScriptFiles, { logger }: ScriptsDeps): 
 export function scriptListener(files: ScriptFiles, deps: ScriptsDeps): Listener | undefined {
   if (files["post-receive"].length === 0) return undefined;
   return {
-    name: "scripts",
+    name: listenerName,
     notify: async (push, repository, writeToClient, signal) => {
       const run = { moment: "post-receive", args: [], input: commandLines(push), variables: optionVariables(push) } as const;
       const { end } = await repository((directories) => runScripts(files, run, push, directories, writeToClient, deps, signal), signal);
@@ -84,6 +86,20 @@ export function scriptListener(files: ScriptFiles, deps: ScriptsDeps): Listener 
     },
   };
 }
+
+/** Stands in for server hooks that cannot be listed, and refuses every push. */
+export function unlistedScriptsInspector(error: unknown, { logger }: ScriptsDeps): Inspector {
+  return {
+    moment: "pre-receive",
+    ask: async ({ repository: { relativePath } }) => {
+      logger.error("a push is refused because the server hooks cannot be read", { relativePath, error });
+      return undecidedRefusal('the server cannot read its hooks; its operator finds the cause with "gitaly status"');
+    },
+  };
+}
+
+/** Stands in for them after a push, so that its notification stays in the outbox. */
+export const unlistedScriptsListener: Listener = { name: listenerName, notify: async () => false };
 
 function refusalOf({ end, exit }: Outcome, hook: string): Refusal | undefined {
   if (end === "accepted") return undefined;
@@ -117,10 +133,14 @@ async function runScripts(
       variables: { ...variables, ...callerVariables(push) },
       onOutput: writeToClient,
     };
-    const exit = await git.runHook(hook, signal).catch((error: unknown) => {
-      if (!CodedError.is(error, "git_failed")) throw error;
-      return { code: undefined, signal: undefined, problem: error.message };
-    });
+    const notStarted = (problem: string) => ({ code: undefined, signal: undefined, problem });
+    const unreadable = files.unreadable.find((each) => each.file === file);
+    const exit = unreadable
+      ? notStarted(unreadable.cause)
+      : await git.runHook(hook, signal).catch((error: unknown) => {
+          if (!CodedError.is(error, "git_failed")) throw error;
+          return notStarted(error.message);
+        });
     // A script can continue when its children are killed, and exit as if nothing had happened.
     if (exit.code === 0 && !signal.aborted) continue;
     const { relativePath } = push.repository;

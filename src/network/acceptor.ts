@@ -1,7 +1,7 @@
 import { lookup } from "node:dns/promises";
 import { once } from "node:events";
 import { type AddressInfo, createServer, isIP, type ListenOptions, type Server, type Socket } from "node:net";
-import { createServer as createTlsServer } from "node:tls";
+import { createServer as createTlsServer, type Server as TlsServer } from "node:tls";
 import { errnoOf } from "../base/index.ts";
 import type { NodeTls } from "./node-tls.ts";
 
@@ -60,7 +60,7 @@ export class Acceptor {
         },
         this.#serve,
       );
-      server.on("tlsClientError", (error, { remoteAddress }) => tls.handshakeFailed(error, remoteAddress));
+      watchHandshakes(server, tls);
       tls.onChange(() => server.setSecureContext(tls.forListener(requestCert)));
       return server;
     });
@@ -112,4 +112,22 @@ export class Acceptor {
     const address = server.address() as AddressInfo | string | null;
     return typeof address === "object" && address ? address.port : 0;
   }
+}
+
+/** Reports failed handshakes. A connection that sends nothing has begun none: peers and load balancers test the port that way. */
+function watchHandshakes(server: TlsServer, tls: NodeTls): void {
+  const unsecured = new Set<string>();
+  const keyOf = ({ localAddress, remoteAddress, remotePort }: Socket) => `${localAddress} ${remoteAddress} ${remotePort}`;
+  server.on("connection", (socket: Socket) => {
+    const key = keyOf(socket);
+    unsecured.add(key);
+    socket.on("close", () => {
+      if (unsecured.delete(key) && socket.bytesRead > 0) tls.countFailedHandshake();
+    });
+  });
+  server.prependListener("secureConnection", (socket) => unsecured.delete(keyOf(socket)));
+  server.on("tlsClientError", (error, socket) => {
+    tls.logHandshakeError(error, socket.remoteAddress);
+    socket.destroy();
+  });
 }

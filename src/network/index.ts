@@ -5,5 +5,6 @@ export { type ClientTls, secureContextOf } from "./client-tls.ts";
 export { peekFirstBytes } from "./first-bytes.ts";
 export { NodeTls } from "./node-tls.ts";
 export { systemCas } from "./system-cas.ts";
+export { clientCertificateRefused, type TlsFailure, tlsFailureOf } from "./tls-failure.ts";
 export { YamuxSession } from "./yamux/yamux-session.ts";
 export type { YamuxStream } from "./yamux/yamux-stream.ts";

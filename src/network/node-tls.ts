@@ -82,9 +82,12 @@ export class NodeTls {
     return this.#files.clientCa;
   }
 
-  /** Records a failed TLS handshake on one of the node's listeners. */
-  handshakeFailed(error: Error, address: string | undefined): void {
+  /** Counts a failed TLS handshake on one of the node's listeners. */
+  countFailedHandshake(): void {
     this.#failedHandshakes.add();
+  }
+
+  logHandshakeError(error: Error, address: string | undefined): void {
     this.#deps.logger.debug("a client did not finish its TLS handshake", { error, "peer.address": address });
   }
 

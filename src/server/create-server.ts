@@ -16,6 +16,7 @@ import { joinTargets, MemberViews, NodeStatus, readPersistedPorts, reservedPorts
 import type { Config } from "../config/index.ts";
 import { createGit } from "../git/index.ts";
 import { bindUdpTcp } from "../gossip/index.ts";
+import { ScriptFinder } from "../hooks/index.ts";
 import { NodeTls } from "../network/index.ts";
 import { openObjectStore } from "../objectstore/index.ts";
 import { createLogger, createMetrics, type Logger, type Metrics, type MetricsRegistry, openTracer } from "../observability/index.ts";
@@ -137,6 +138,7 @@ async function assemble(config: Config, environment: Environment, lock: DataDirL
     throw new CodedError("conflict", "another process took the port that names this node");
   persistNodeName(lock.dir, identity.name);
   lock.describe(identity.name, standalone ? "" : advertisement.current.grpcAddress);
+  closing.run(services.localChecks.task);
 
   parts.metrics.gauge("gitaly_ready", "1 while the node is ready, as `/-/ready` says", [], (gauge) =>
     gauge.set(notReadyReason(parts.status, mode) === "" ? 1 : 0),
@@ -192,6 +194,7 @@ async function openParts(config: Config, identity: Identity, environment: Enviro
     avoidPorts,
     tls,
     git,
+    scripts: new ScriptFinder(config.hooks),
     status: new NodeStatus(),
     views: new MemberViews(name),
     audit,

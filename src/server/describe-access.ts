@@ -1,9 +1,6 @@
-import { isIP } from "node:net";
-import { CodedError, hostPort, systemClock } from "../base/index.ts";
+import { CodedError, hostPort } from "../base/index.ts";
 import { type Config, isLoopback, type ListenAddress } from "../config/index.ts";
-import { certificateExpiry, loadCertificateFiles, parseCertificates } from "../network/index.ts";
 import { readPasswords } from "../policy/auth/index.ts";
-import { OwnHost } from "./listeners/own-host.ts";
 
 /** Describes who can do what through one kind of listener. */
 interface Access {
@@ -78,7 +75,8 @@ export async function describeHttpAccess({ http, httpAccess }: Config): Promise<
   return `git over HTTP on ${hostPort(http.host, http.port)}: ${principals}${tokens}${risk}`;
 }
 
-async function usersOf(passwordFile: string): Promise<string> {
+/** Describes the users of a password file. Errors: `bad_config` if it cannot be read or has invalid lines. */
+export async function usersOf(passwordFile: string): Promise<string> {
   const { hashes, badLines } = await readPasswords(passwordFile);
   if (badLines.length > 0) {
     const lines = badLines.slice(0, 10).join(", ");
@@ -95,27 +93,4 @@ function describeWebhook({ url, secret }: { readonly url: string; readonly secre
     ...(secret === undefined ? ["cannot tell the node from others without http.webhook_secret"] : []),
   ];
   return `the webhook at ${origin} decides who may read and write${risks.length > 0 ? ` (it ${risks.join(", and ")})` : ""}`;
-}
-
-/**
- * Describes the names and expiry of the node's certificate. Errors: `bad_config` if a file cannot be used, or if the certificate has
- * expired or does not cover the advertised host.
- */
-export async function describeTls({ tls, grpcOverTls, https, advertiseHost }: Config): Promise<string> {
-  const { cert } = await loadCertificateFiles(tls);
-  if (cert === undefined) return "no certificate of its own";
-  const [own] = parseCertificates(cert);
-  const names = own.subjectAltName?.replaceAll(/(DNS|IP Address):/g, "") ?? "nobody";
-  const { expiresAtMs, expiresSoon, text } = certificateExpiry(cert, systemClock.now());
-  if (expiresAtMs <= systemClock.now()) throw new CodedError("bad_config", `${tls.certificatePath} ${text}`);
-  for (const listener of [grpcOverTls, https]) {
-    if (!listener) continue;
-    const host = advertiseHost ?? new OwnHost(undefined).hostFor(listener.host, undefined);
-    if (isIP(host) === 0 ? own.checkHost(host) : own.checkIP(host)) continue;
-    throw new CodedError(
-      "bad_config",
-      `${tls.certificatePath} is for ${names}, and clients are sent to ${host}; set advertise_host to a name in the certificate`,
-    );
-  }
-  return `${tls.certificatePath} is for ${names} and ${text}${expiresSoon ? "; it is time for a new one" : ""}`;
 }

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { abortable, CodedError, sharedAbortController } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
-import type { DiskSpace } from "../grpc/services/index.ts";
+import type { DiskSpace, NodeCheck } from "../grpc/services/index.ts";
 import type { Gauge, Metrics } from "../observability/index.ts";
 import { PeriodicTask, type TaskDeps } from "../tasks/index.ts";
 
@@ -21,6 +21,9 @@ export interface DiskWatchDeps extends TaskDeps {
 }
 
 const intervalMs = 30_000;
+/** File systems refuse writes before the last block is used. */
+const fullBelowBytes = 1024 ** 2;
+const nearlyFullBelow = 0.05;
 
 /** The disks that a node with this configuration writes to. */
 export function disksOf(config: Pick<Config, "cache" | "objectStorage" | "storages">, dataDir: string): DiskWatchOptions {
@@ -41,6 +44,7 @@ export class DiskWatch implements AsyncDisposable {
   readonly #size: Gauge;
   readonly #stop = sharedAbortController();
   readonly #last = new Map<string, DiskSpace>();
+  readonly #withoutInodes = new Set<string>();
   readonly #stopped: readonly Promise<void>[];
 
   constructor(options: DiskWatchOptions, deps: DiskWatchDeps) {
@@ -63,6 +67,18 @@ export class DiskWatch implements AsyncDisposable {
     return [...this.#last.values()];
   }
 
+  /** The line of `gitaly status` about disks; empty while all have room. */
+  get checks(): readonly NodeCheck[] {
+    // Some virtual file systems report no size.
+    const disks = this.disks.filter(({ sizeBytes }) => sizeBytes > 0);
+    const full = disks.filter(({ name, roomBytes }) => roomBytes < fullBelowBytes || this.#withoutInodes.has(name));
+    const describe = ({ name }: DiskSpace) => `${name} (${this.#options.dirs.get(name)})`;
+    if (full.length > 0) return [{ name: "disks", ok: false, message: `no space or no inodes left: ${full.map(describe).join(", ")}` }];
+    const low = disks.filter(({ roomBytes, sizeBytes }) => roomBytes < sizeBytes * nearlyFullBelow);
+    const message = `less than ${nearlyFullBelow * 100} % free: ${low.map(describe).join(", ")}`;
+    return low.length === 0 ? [] : [{ name: "disks", ok: true, note: true, message }];
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     this.#stop.abort(new CodedError("cancelled", "the disks are no longer watched"));
     await Promise.all(this.#stopped);
@@ -71,12 +87,14 @@ export class DiskWatch implements AsyncDisposable {
   async #measure(disk: string, dir: string): Promise<void> {
     const { cacheBytes } = this.#deps;
     try {
-      const { bavail, blocks, bsize } = await statfs(dir);
+      const { bavail, blocks, bsize, files, ffree } = await statfs(dir);
       const [own, cache] = await Promise.all([stat(dir), stat(this.#options.cacheDir).catch(() => undefined)]);
       const roomBytes = bavail * bsize + (own.dev === cache?.dev ? cacheBytes() : 0);
       const sizeBytes = blocks * bsize;
       this.#free.set(roomBytes, { disk });
       this.#size.set(sizeBytes, { disk });
+      if (files > 0 && ffree === 0) this.#withoutInodes.add(disk);
+      else this.#withoutInodes.delete(disk);
       this.#last.set(disk, { name: disk, roomBytes, sizeBytes });
     } catch (error) {
       this.#last.delete(disk);

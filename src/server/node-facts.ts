@@ -1,7 +1,9 @@
-import { packageVersion } from "../base/index.ts";
+import { abortable, packageVersion, startDeadline } from "../base/index.ts";
 import type { NodeStatus } from "../cluster/index.ts";
 import type { DrainProgress, NodeCheck, NodeFacts } from "../grpc/services/index.ts";
 import { storageUrl } from "../http/server/index.ts";
+import type { LocalChecks } from "./checks/local-checks.ts";
+import { watchedCheckTimeoutMs } from "./checks/watched-check.ts";
 import type { DiskWatch } from "./disk-watch.ts";
 import type { NodeMode } from "./node-mode.ts";
 import type { NodeParts } from "./node-parts.ts";
@@ -10,6 +12,8 @@ import type { NodeParts } from "./node-parts.ts";
 export interface ListenerFacts {
   /** The base URL for git; "" until the node listens for HTTP. */
   readonly httpUrl: string;
+  /** The advertised hosts of the listeners over TLS. */
+  readonly tlsHosts: readonly string[];
   /** gRPC calls and HTTP requests in flight. */
   readonly runningCalls: number;
 }
@@ -20,12 +24,17 @@ interface NodeFactsDeps {
   readonly storageNames: readonly string[];
   readonly disks: DiskWatch;
   readonly authentication: readonly NodeCheck[];
+  readonly localChecks: LocalChecks;
   readonly listeners: () => ListenerFacts;
 }
 
+/** The tasks of other components whose results are checks, and that are cheap to run early. */
+const watchesLocalState = /^(?:cache_check|storage_check|tls_reload)$|^disk_check:/;
+
 /** What the services report about the node itself. */
 export function nodeFacts({ name, git, clock, status, tasks }: NodeParts, deps: NodeFactsDeps): NodeFacts {
-  const { mode, standalone, storageNames, disks, listeners } = deps;
+  const { mode, standalone, storageNames, disks, localChecks, listeners } = deps;
+  const isFenced = () => !standalone && Boolean(mode.presence?.storageError);
   return {
     name,
     version: packageVersion,
@@ -42,7 +51,7 @@ export function nodeFacts({ name, git, clock, status, tasks }: NodeParts, deps: 
     disks: () => disks.disks,
     drainProgress: () => (status.state === "draining" ? drainProgress(status, listeners()) : undefined),
     state: () => ({
-      state: status.state,
+      state: status.state === "ready" && isFenced() ? "fenced" : status.state,
       checks: [
         ...(status.state === "warming" ? [{ name: "start", ok: false, message: status.waitingFor }] : []),
         ...(standalone ? [] : [{ name: "cache", ok: status.cacheError === "", message: status.cacheError }]),
@@ -54,9 +63,19 @@ export function nodeFacts({ name, git, clock, status, tasks }: NodeParts, deps: 
     }),
     diagnostics: () => [
       ...deps.authentication,
+      ...(mode.presence?.diagnostics ?? []),
       ...(mode.presence?.repositories.checks ?? []),
+      ...localChecks.checks,
+      ...disks.checks,
       ...failed("background_tasks", tasks.problems.join(" | ")),
     ],
+    refreshChecks: async (signal) => {
+      // A check that hangs reports that by itself before this deadline.
+      using deadline = startDeadline(clock, watchedCheckTimeoutMs + 1000, signal);
+      const watches = tasks.periodic.filter((task) => watchesLocalState.test(task.name)).map((task) => task.runOnce());
+      const all = Promise.allSettled([localChecks.refresh(), mode.presence?.refreshDiagnostics?.(), ...watches]);
+      await abortable(all, deadline.signal).catch(() => signal.throwIfAborted());
+    },
   };
 }
 

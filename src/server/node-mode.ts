@@ -49,6 +49,10 @@ export interface NodePresence {
   readonly cacheBytes: number;
   /** The status checks of the node's background work. */
   readonly checks: readonly RepositoryCheck[];
+  /** Further checks, which do not decide whether the node is ready. A standalone node has none. */
+  readonly diagnostics?: readonly RepositoryCheck[];
+  /** Brings those up to date that do not run on a schedule. */
+  refreshDiagnostics?(): Promise<void>;
   /** Runs the background work until `signal` aborts, and resolves when all of it has ended. */
   runTasks(signal: AbortSignal): Promise<void>;
   /** The placement of a repository, as far as this node knows. */

@@ -3,6 +3,7 @@ import type { MemberViews, NodeStatus, PersistedPorts } from "../cluster/index.t
 import type { JoinAddress } from "../config/index.ts";
 import type { Git } from "../git/index.ts";
 import type { TransportFactory } from "../gossip/index.ts";
+import type { ScriptFinder } from "../hooks/index.ts";
 import type { NodeTls } from "../network/index.ts";
 import type { openObjectStore } from "../objectstore/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../observability/index.ts";
@@ -30,6 +31,7 @@ export interface NodeParts {
   readonly avoidPorts: ReadonlySet<number>;
   readonly tls: NodeTls;
   readonly git: Git;
+  readonly scripts: ScriptFinder;
   readonly status: NodeStatus;
   readonly views: MemberViews;
   /** Undefined if auditing is disabled. */

@@ -11,7 +11,7 @@ import { postJson } from "../policy/auth/index.ts";
 export async function openHooks({ hooks, gitlab }: Pick<Config, "hooks" | "gitlab">, deps: Omit<HooksDeps, "post">): Promise<Hooks> {
   const { customHooksDir } = hooks;
   if (customHooksDir !== undefined && !(await isDirectory(customHooksDir))) {
-    deps.logger.warn("hooks.custom_hooks_dir is no directory, so pushes run no hooks from there", { customHooksDir });
+    deps.logger.warn("hooks.custom_hooks_dir is no directory", { customHooksDir });
   }
   const files = customHooksDir === undefined ? [] : await findMisplacedScripts(customHooksDir);
   if (files.length > 0) deps.logger.warn("hooks for all repositories run only from PHASE.d in hooks.custom_hooks_dir", { files });
@@ -23,7 +23,7 @@ export async function openHooks({ hooks, gitlab }: Pick<Config, "hooks" | "gitla
       webhooks: Object.keys(urls).length > 0 ? { urls, secret: hooks.webhookSecret } : undefined,
       gitlab: gitlab && (await gitlabOptions(gitlab)),
     },
-    { git: deps.git, clock: deps.clock, logger: deps.logger, tracer: deps.tracer, post: postJson },
+    { git: deps.git, clock: deps.clock, logger: deps.logger, tracer: deps.tracer, scripts: deps.scripts, post: postJson },
   );
 }
 

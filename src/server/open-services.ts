@@ -11,6 +11,7 @@ import { acceptedTokens, HttpAccess, type HttpAccessDeps, postJson, RepositoryTo
 import { CallLimits } from "../policy/limits/index.ts";
 import { createGitSessions, createSmartHttp } from "../repository/index.ts";
 import { checkAuthentication } from "./check-authentication.ts";
+import { LocalChecks } from "./checks/local-checks.ts";
 import { disposeAsync } from "./close-stack.ts";
 import { DiskWatch, disksOf } from "./disk-watch.ts";
 import { drainProgress, type ListenerFacts, nodeFacts } from "./node-facts.ts";
@@ -25,6 +26,8 @@ export interface NodeServices extends ServicesDeps {
   readonly lfs: () => LfsService;
   readonly limits: CallLimits;
   readonly httpAccess: HttpAccess;
+  /** Their task needs the listeners. */
+  readonly localChecks: LocalChecks;
 }
 
 /** Opens what requests need. They reach the repositories through `mode`, once it has started. Errors: `bad_config`. */
@@ -48,6 +51,7 @@ export async function openServices(
   const cacheBytes = () => mode.presence?.cacheBytes ?? 0;
   const disks = new DiskWatch(disksOf(config, dataDir), { clock, random, logger, metrics, tasks, cacheBytes });
   closing.use("disk watch", disks, disposeAsync);
+  const localChecks = new LocalChecks(config, parts, () => listeners().tlsHosts);
   const { maxPackBytes = defaultGitOptions.maxPackBytes } = config.git;
   const progress = (): DrainProgress => {
     const own = drainProgress(status, listeners());
@@ -62,6 +66,7 @@ export async function openServices(
     limits,
     tokens,
     httpAccess,
+    localChecks,
     requiresHttpAuth: () => httpAccess.requiresAuth,
     standalone,
     storageNames,
@@ -88,7 +93,7 @@ export async function openServices(
     bootstrap: (storeProbe, signal) => mode.presence?.bootstrap(storeProbe, signal),
     database: () => mode.presence?.database,
 
-    node: nodeFacts(parts, { mode, standalone, storageNames, disks, listeners, authentication: checkAuthentication(config) }),
+    node: nodeFacts(parts, { mode, standalone, storageNames, disks, localChecks, listeners, authentication: checkAuthentication(config) }),
     settings: await openSettingsCheck(config, parts, mode, httpAccess),
     drain: () => {
       status.drainRequested.resolve();

@@ -1,20 +1,25 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { abortable, CodedError, errnoOf, neverAborted, ProcessKeepAlive, startDeadline, systemClock, systemRandom } from "../base/index.ts";
+import { abortable, CodedError, neverAborted, ProcessKeepAlive, startDeadline, systemClock, systemRandom } from "../base/index.ts";
 import { locateBinaries } from "../catalog/index.ts";
 import { checkNotMovedFrom, hasClusterId, memoryOf } from "../cluster/index.ts";
 import type { Config, StorageDirectory } from "../config/index.ts";
 import { createLoadBalancer, serverNames } from "../db/index.ts";
 import { createGit } from "../git/index.ts";
-import { describeClockSkew, openObjectStore, readStoreTime, redactStoreUrl, selfTestStore } from "../objectstore/index.ts";
+import { ScriptFinder } from "../hooks/index.ts";
+import { openObjectStore, redactStoreUrl, selfTestStore } from "../objectstore/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../observability/index.ts";
 import { admitCopy, readStoreIdentity, type UnservedCopy } from "../storage/index.ts";
 import { checkAuthentication } from "./check-authentication.ts";
 import { checkMembership } from "./check-membership.ts";
 import { problemWithStorage } from "./check-storages.ts";
+import { checkAuditFile, checkHooks } from "./checks/check-files.ts";
+import { checkTls, expectedTlsHosts, usesTls } from "./checks/check-tls.ts";
+import { type Finding, runCheck, withCauses } from "./checks/run-check.ts";
+import { checkStoreAccess } from "./checks/store-check.ts";
 import { defaultDataDir } from "./data-dir/choose-data-dir.ts";
 import { withoutUserInfo } from "./database/open-database.ts";
-import { describeAccess, describeHttpAccess, describeTls } from "./describe-access.ts";
+import { describeAccess, describeHttpAccess } from "./describe-access.ts";
 
 /** The result of one check. */
 export interface CheckResult {
@@ -44,26 +49,21 @@ export async function* runChecks(config: Config): AsyncGenerator<CheckResult> {
   for (const access of describeAccess(config)) yield { ...access, ok: true };
   yield* checkAuthentication(config);
   yield await check("http_access", () => describeHttpAccess(config));
-  if (config.tls.certificatePath !== undefined) yield await check("tls", () => describeTls(config));
+  if (usesTls(config)) yield await check("tls", () => checkTls(config, expectedTlsHosts(config), systemClock.now()));
+  const {
+    hooks,
+    audit: { file: auditFile },
+  } = config;
+  if (hooks.customHooksDir !== undefined) yield await check("hooks", (signal) => abortable(checkHooks(new ScriptFinder(hooks)), signal));
+  if (auditFile !== undefined) yield await check("audit_log", (signal) => abortable(checkAuditFile(auditFile), signal));
 }
 
-async function check(name: string, run: (signal: AbortSignal) => Promise<string>): Promise<CheckResult> {
+async function check(name: string, run: (signal: AbortSignal) => Promise<Finding | string>): Promise<CheckResult> {
   using deadline = startDeadline(systemClock, checkTimeoutMs, neverAborted);
   // The deadline's timer alone would let the process end without a result.
   using keepAlive = new ProcessKeepAlive();
   keepAlive.ref();
-  try {
-    return { name, ok: true, message: await run(deadline.signal) };
-  } catch (error) {
-    return { name, ok: false, message: withCauses(error) };
-  }
-}
-
-/** The messages of an error and its causes, on one line. Some errors of the platform have an errno and no message. */
-function withCauses(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  const own = error.message || (errnoOf(error) ?? error.name);
-  return error.cause === undefined ? own : `${own}: ${withCauses(error.cause)}`;
+  return await runCheck(name, () => run(deadline.signal));
 }
 
 function checkStorage(storage: StorageDirectory): CheckResult {
@@ -79,7 +79,7 @@ async function checkGit(config: Config): Promise<string> {
   return `version ${git.version}`;
 }
 
-async function checkStore(config: Config): Promise<string> {
+async function checkStore(config: Config): Promise<Finding> {
   const dataDir = config.dataDir ?? defaultDataDir(process.env);
   const url = config.objectStorage.url ?? pathToFileURL(join(dataDir, "objects")).href;
   await using store = await openObjectStore(url, parts, { create: !hasClusterId(dataDir) }).catch((cause: unknown) => {
@@ -96,12 +96,9 @@ async function checkStore(config: Config): Promise<string> {
   const admit = (copy: UnservedCopy, signal: AbortSignal) => admitCopy(copy, memoryOf(dataDir, copy.sourceId), storeDeps, signal);
   const identity = await readStoreIdentity({ ...storeDeps, admit }, deadline.signal);
   if (identity) checkNotMovedFrom(dataDir, identity.clusterId);
-  // On Google and Azure, signing can need a role of its own.
-  const signsUrls = config.lfs.signedUrls || config.objectStorage.publicUrl !== undefined;
-  if (signsUrls && store.direct) await abortable(store.direct.signDownload("cluster-id", checkTimeoutMs), deadline.signal);
-  const storeTime = await readStoreTime(storeDeps, deadline.signal);
-  const skew = describeClockSkew(storeTime() - systemClock.now());
-  return `${redactStoreUrl(url)} creates only once, reads what was written and lists in order${skew === undefined ? "" : `, but ${skew}`}`;
+  const skew = await checkStoreAccess(config, storeDeps, deadline.signal);
+  const proven = `${redactStoreUrl(url)} creates only once, reads what was written and lists in order`;
+  return skew === undefined ? { message: proven } : { message: `${proven}, but ${skew}`, note: true };
 }
 
 async function checkDatabase(config: Config, signal: AbortSignal): Promise<string> {

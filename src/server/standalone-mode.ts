@@ -26,7 +26,7 @@ export function standaloneMode(config: Config, parts: NodeParts): NodeMode {
 async function openStorages(config: Config, parts: NodeParts, signal: AbortSignal): Promise<NodePresence> {
   const { clock, random, logger, metrics, tracer, tasks, closing, git, status, audit } = parts;
   status.waitingFor = "the storages";
-  const hooks = await openHooks(config, { git, clock, logger, tracer });
+  const hooks = await openHooks(config, { git, clock, logger, tracer, scripts: parts.scripts });
   const { pushRestrictions } = config.git;
   const deps = { git, clock, random, logger, metrics, tasks, hooks, pushRestrictions };
   const repositories = closing.use("repositories", new StandaloneRepositories({ storages: config.storages }, deps), disposeAsync);

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { readFile, symlink, writeFile } from "node:fs/promises";
+import { readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { identifyProcess } from "../../src/base/index.ts";
@@ -106,15 +106,18 @@ export function hooksCompliance(title: string, start: StartHooked): void {
       await s.work.commit("a.txt", "one\n");
       await writeHook(dir, "pre-receive", "exit 1", 0o644);
       await writeHook(dir, "update.d/.gitkeep", "", 0o644);
-      await symlink("missing", join(dir, "post-receive"));
       const skipped = await s.work.tryGit("push", "-q", "origin", "main");
       expect([skipped.code, skipped.stderr.match(/hint: .*: it is [\w ]+\w/g)?.sort()]).toEqual([
         0,
-        [
-          'hint: post-receive hook "post-receive" is skipped: it is a dangling symbolic link',
-          'hint: pre-receive hook "pre-receive" is skipped: it is not executable for the node',
-        ],
+        ['hint: pre-receive hook "pre-receive" is skipped: it is not executable for the node'],
       ]);
+      await symlink("missing", join(dir, "update"));
+      const dangling = await s.work.tryGit("push", "-q", "origin", "main:other");
+      expect([dangling.code, dangling.stderr]).toEqual([
+        1,
+        expect.stringContaining('"update" cannot be run: it is a dangling symbolic link'),
+      ]);
+      await rm(join(dir, "update"));
       const push = async (script: string | Buffer) => {
         await writeFile(join(dir, "update"), script, { mode: 0o755 });
         return await s.work.tryGit("push", "-q", "origin", "main:other");

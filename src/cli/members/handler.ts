@@ -1,7 +1,7 @@
 import type { CliContext } from "../context.ts";
 import { explainError } from "../errors.ts";
-import { fetchFingerprints } from "../fingerprints.ts";
 import { formatAddress } from "../format-address.ts";
+import { fetchReports } from "../member-reports.ts";
 import { formatJson, formatTable } from "../output.ts";
 import { listenForStop } from "../serve/stop-signals.ts";
 import { type AddrOptions, withClient } from "../with-client.ts";
@@ -39,10 +39,11 @@ export async function runMembers(options: MembersOptions, context: CliContext): 
 async function membersText(options: AddrOptions, context: CliContext): Promise<string> {
   const rows = await withClient(options, context, async (client, signal, connect) => {
     const { members } = await client.cluster.listMembers({}, { signal });
-    const fingerprints = await fetchFingerprints(members, connect, context, signal);
+    const reports = await fetchReports(members, connect, context, signal);
     return members.map((member) => ({
       name: member.name,
-      status: member.status,
+      // Gossip does not carry this state.
+      status: member.status === "ready" && reports.get(member.name)?.state === "fenced" ? "fenced" : member.status,
       grpc: formatAddress(member),
       http: member.httpUrl,
       gossip: member.gossipAddress,
@@ -50,7 +51,7 @@ async function membersText(options: AddrOptions, context: CliContext): Promise<s
       load_percent: member.loadPercent,
       zone: member.zone,
       version: member.version,
-      fingerprint: fingerprints.get(member.name) ?? null,
+      fingerprint: reports.get(member.name)?.fingerprint ?? null,
       note: member.note,
     }));
   });

@@ -1,6 +1,6 @@
 import type { CliContext } from "../context.ts";
-import { fetchFingerprints } from "../fingerprints.ts";
 import { formatAddress } from "../format-address.ts";
+import { fetchReports } from "../member-reports.ts";
 import { formatJson, formatTable, plain } from "../output.ts";
 import { resolveStorage } from "../repo/storage.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
@@ -18,7 +18,8 @@ export async function runRoute(repo: string, options: AddrOptions, context: CliC
     const present = members.filter((member) => member.status !== "left");
     const addresses = new Map(members.map((member) => [member.name, formatAddress(member)]));
     const owners = route.owners.map((owner) => ({ ...owner, grpc: addresses.get(owner.name) ?? owner.grpcAddress }));
-    return { owners, route, views: await fetchFingerprints(present, connect, context, signal) };
+    const reports = await fetchReports(present, connect, context, signal);
+    return { owners, route, views: new Map([...reports].map(([name, report]) => [name, report?.fingerprint ?? null])) };
   });
   const { stdout } = context.io;
   if (options.json) {

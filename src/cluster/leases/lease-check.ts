@@ -4,7 +4,7 @@ import { formatOf, type ReadLeases } from "../../storage/index.ts";
 export function leaseChecks(
   { lease, isUsable, renewalError, counters: { counts } }: Pick<ReadLeases, "lease" | "isUsable" | "renewalError" | "counters">,
   writableFormat: number,
-): readonly { readonly name: string; readonly ok: true; readonly message: string }[] {
+): readonly { readonly name: string; readonly ok: true; readonly message: string; readonly note?: boolean }[] {
   const recallsSent = counts.recallsConfirmed + counts.recallsUnconfirmed;
   if (!lease && recallsSent + counts.revocationsSent === 0) return [];
   const stateOf = () => {
@@ -14,11 +14,12 @@ export function leaseChecks(
     if (!isUsable) return "paused after a revocation or for a drain";
     return renewalError === "" ? "on" : `the last renewal failed (${renewalError})`;
   };
+  const state = stateOf();
   const message = [
-    stateOf(),
+    state,
     `reads: ${counts.hits} hits, ${counts.misses} misses`,
     `recalls: ${recallsSent} sent (${counts.recallsUnconfirmed} unconfirmed), ${counts.recallsReceived} received`,
     `revocations: ${counts.revocationsSent} sent, ${counts.revocationsReceived} received`,
   ].join("; ");
-  return [{ name: "read_leases", ok: true, message }];
+  return [{ name: "read_leases", ok: true, message, ...(state !== "on" && state !== "off" && { note: true }) }];
 }

@@ -41,7 +41,7 @@ export class FormatPins {
     const [lowest, ...others] = this.all;
     if (!lowest) return [];
     const more = others.length === 0 ? "" : `; other pinned nodes: ${others.length}`;
-    return [{ name: "record_format", ok: true, message: describe(lowest) + more }];
+    return [{ name: "record_format", ok: true, note: true, message: describe(lowest) + more }];
   }
 
   /** Call this with each new view. What a live member announces replaces its earlier pin at once. */

@@ -21,7 +21,12 @@ export function explainCause(address: string, { path, cause }: PathFailure): str
     dns: "the host name does not resolve; correct DNS or the hosts file, or use an IP address",
     no_response: `connected, but no response; check what listens on ${port}${name === "gossip" ? ", cluster.encryption_keys and cluster.label" : ""}`,
     other_node: "another node responds there; set advertise_host to an address of the right host",
-    tls: "the TLS handshake failed; check the certificate's names and tls.ca_path",
+    tls: 'the TLS handshake failed; see the tls line of "gitaly status" on both nodes',
+    tls_expired: "its certificate or that of its CA has expired; renew it",
+    tls_not_yet_valid: "its certificate is not valid yet; synchronize the clocks",
+    tls_unknown_ca: "its certificate is from an unknown CA; add that CA to the caller's tls.ca_path",
+    tls_wrong_name: "its certificate does not cover that host; set advertise_host to a name in the certificate",
+    tls_client_certificate: "it refuses the caller's certificate, which must be valid for clients and from a CA in tls.client_ca_path",
     token: "the token is refused; give all nodes the same auth.token, and synchronize their clocks",
   };
   return `${address} (${name}, ${protocol}): ${texts[cause]}`;

@@ -8,8 +8,11 @@ export type Path = (typeof paths)[number];
 /** The timeout for one test of all paths to a node. */
 export const pathTimeoutMs = 3000;
 
+/** Why a TLS handshake fails. `tls`: for any other reason, and in the reports of older nodes. */
+const tlsCauses = ["tls", "tls_expired", "tls_not_yet_valid", "tls_unknown_ca", "tls_wrong_name", "tls_client_certificate"] as const;
+
 /** Why a path does not work. `no_response`: the connection is accepted. `other_node`: the address leads to another node. */
-export const causes = ["refused", "timeout", "no_route", "dns", "no_response", "other_node", "tls", "token"] as const;
+export const causes = ["refused", "timeout", "no_route", "dns", "no_response", "other_node", ...tlsCauses, "token"] as const;
 export type Cause = (typeof causes)[number];
 
 /** The outcome of one test of each path. A path is absent if the test proved nothing, for example because a process was overloaded. */
@@ -28,7 +31,7 @@ export interface Endpoints extends Pick<MemberInfo, "name" | "grpcAddress" | "gr
 
 /** Whether clients would fail on this path too. A TLS or token error may come from the credentials of the node that tested it. */
 export function blocksClients({ path, cause }: PathFailure): boolean {
-  return (path === "grpc" || path === "http") && cause !== "tls" && cause !== "token";
+  return (path === "grpc" || path === "http") && !cause.startsWith("tls") && cause !== "token";
 }
 
 /** The failed paths among the results. */

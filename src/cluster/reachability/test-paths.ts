@@ -1,4 +1,5 @@
 import { abortable, type Clock, CodedError, startDeadline } from "../../base/index.ts";
+import { tlsFailureOf } from "../../network/index.ts";
 import type { ProbeRequest } from "../../proto/gen/gitaly_gossip/v1/ProbeRequest.ts";
 import type { ProbeResponse__Output } from "../../proto/gen/gitaly_gossip/v1/ProbeResponse.ts";
 import { isAuthError } from "../peer-client.ts";
@@ -94,5 +95,7 @@ function outcomeOfError(error: unknown): "ok" | Cause | undefined {
   if (isAuthError(error)) return "token";
   // A node has sent this error, for example because it is overloaded, so the path works.
   if (CodedError.is(error) && "node" in error.fields) return "ok";
-  return CodedError.is(error) && "tls" in error.fields ? "tls" : undefined;
+  if (!CodedError.is(error) || !("tls" in error.fields)) return undefined;
+  const failure = tlsFailureOf(error.fields["tls"]);
+  return failure === undefined ? "tls" : `tls_${failure}`;
 }

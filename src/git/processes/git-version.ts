@@ -1,4 +1,6 @@
+import { statSync } from "node:fs";
 import { CodedError } from "../../base/index.ts";
+import type { GitProgram } from "./git-program.ts";
 import { gitFailed, type ProcessGate } from "./process-gate.ts";
 
 const minVersion = [2, 39] as const;
@@ -21,6 +23,28 @@ export async function readGitVersion(gate: ProcessGate, binPath: string, signal:
     throw new CodedError("bad_config", "git is too old; version 2.39 or newer is needed", { binPath, version });
   }
   return version;
+}
+
+/** Returns a check of the git program of a running node, see `Git.checkProgram`. `started` is the version that it has just reported. */
+export function programCheck(
+  gate: ProcessGate,
+  program: GitProgram,
+  binPath: string,
+  started: string,
+): (signal: AbortSignal, mustRun: boolean) => Promise<string> {
+  const stampNow = () => {
+    const { dev, ino, size, ctimeMs } = statSync(program.path);
+    return [dev, ino, size, ctimeMs].join(":");
+  };
+  let known = { stamp: stampNow(), version: started };
+  const [major = 0, minor = 0] = started.split(".").map(Number);
+  return async (signal, mustRun) => {
+    const stamp = stampNow();
+    if (mustRun || stamp !== known.stamp) known = { stamp, version: await readGitVersion(gate, binPath, signal) };
+    // The node chose git's flags at its start.
+    if (isAtLeast(known.version, [major, minor])) return known.version;
+    throw new CodedError("bad_config", `git was downgraded from ${started} to ${known.version}; restart the node`, { binPath });
+  };
 }
 
 /** Whether `version` is at least the given one. */

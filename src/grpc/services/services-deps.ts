@@ -57,9 +57,12 @@ export interface NodeFacts {
   disks(): readonly DiskSpace[];
   /** Undefined unless the node is draining. */
   drainProgress(): DrainProgress | undefined;
-  state(): { readonly state: "warming" | "ready" | "draining"; readonly checks: readonly NodeCheck[] };
+  /** `fenced`: the node's store was moved, so it takes no writes and its reads may be stale. */
+  state(): { readonly state: "warming" | "ready" | "fenced" | "draining"; readonly checks: readonly NodeCheck[] };
   /** Further checks for operators, which do not decide whether the node is ready. */
   diagnostics(): readonly NodeCheck[];
+  /** Repeats the checks now, for a bounded time. Errors: the signal's reason. */
+  refreshChecks?(signal: AbortSignal): Promise<void>;
 }
 
 /** One of the database's servers. */

@@ -63,6 +63,7 @@ export class FileAuditLog implements AuditLog, Disposable {
   readonly #deps: AuditLogDeps;
   readonly #file: AuditFile | undefined;
   readonly #failures: Counter;
+  #lastError: unknown;
 
   /** Errors: `bad_config` if the file cannot be written. */
   constructor(options: AuditLogOptions, deps: AuditLogDeps) {
@@ -75,13 +76,20 @@ export class FileAuditLog implements AuditLog, Disposable {
     );
   }
 
+  /** Why the last line could not be written to the file; undefined if it was. */
+  get lastError(): unknown {
+    return this.#lastError;
+  }
+
   write(event: AuditEvent): void {
     const { clock, logger } = this.#deps;
     const line = { time: new Date(clock.now()).toISOString(), node: this.#options.node, ...this.#fieldsOf(event) };
     if (this.#options.log) logger.info("audit", { audit: line });
     try {
       this.#file?.write(JSON.stringify(line));
+      this.#lastError = undefined;
     } catch (error) {
+      this.#lastError = error;
       this.#failures.add();
       logger.error("the audit log cannot be written", { error, audit: line });
     }

@@ -8,13 +8,17 @@ import {
   readStoreProbe,
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
+import { serverNames } from "../../db/index.ts";
 import { redactStoreUrl } from "../../objectstore/index.ts";
 import type { BootstrapResponse } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import { AuditedRepositories } from "../../repository/index.ts";
 import { readOrCreateUrlSecret } from "../../storage/index.ts";
+import { checkDatabaseServers } from "../checks/check-database-servers.ts";
+import { dispose } from "../close-stack.ts";
 import { describeDatabase, urlsForPeers } from "../database/open-database.ts";
 import type { NodePresence } from "../node-mode.ts";
 import type { NodeParts } from "../node-parts.ts";
+import { RecentDeaths } from "../overview/recent-deaths.ts";
 import { type ClusterParts, runTasks } from "./run-tasks.ts";
 
 /** A node in its cluster. */
@@ -23,6 +27,15 @@ export function clusteredPresence(config: Config, parts: NodeParts, cluster: Clu
   const { leases } = stored;
   const { membership } = gossip;
   const { compactor, takeover, revokedTokens } = served;
+  const configuredServers = () =>
+    databaseLocation.kind === "urls" ? serverNames(databaseLocation.primary, databaseLocation.replicas) : [];
+  const deaths = new RecentDeaths(parts.clock);
+  deaths.record(parts.views.current.members);
+  parts.closing.use(
+    "recent deaths",
+    parts.views.onChange(() => deaths.record(parts.views.current.members)),
+    dispose,
+  );
   return {
     clusterId: stored.clusterId,
     locations: { objectStorage: redactStoreUrl(location.storeUrl), database: describeDatabase(databaseLocation) },
@@ -59,9 +72,17 @@ export function clusteredPresence(config: Config, parts: NodeParts, cluster: Clu
         takeover.check,
         ...revokedTokens.checks,
         ...membership.pins.checks,
-        ...(stored.fence.notice ? [{ name: "store_copy", ok: true, message: stored.fence.notice }] : []),
+        ...(stored.fence.notice ? [{ name: "store_copy", ok: true, note: true, message: stored.fence.notice }] : []),
         ...leaseChecks(leases, gossip.writableFormat()),
       ];
+    },
+    get diagnostics() {
+      const servers = database.balancer ? checkDatabaseServers(database.balancer.status, configuredServers()) : [];
+      return [...stored.accessCheck.checks, ...servers, ...deaths.checks];
+    },
+    refreshDiagnostics: async () => {
+      // An outage is known already, and a fenced node leaves its store alone.
+      if (stored.storeWatch.failure === "" && stored.fence.refusal === "") await stored.accessCheck.task.runOnce();
     },
     placementOf: (relativePath) => catalog.placementOf(relativePath),
     bootstrap: (storeProbe, signal) => bootstrapResponse(config, parts, cluster, storeProbe, signal),

@@ -102,7 +102,7 @@ export async function openRepositories(
       linkedPacks,
       publicObjects,
       pushRestrictions: config.git.pushRestrictions,
-      hooks: await openHooks(config, { clock, logger, tracer, git }),
+      hooks: await openHooks(config, { clock, logger, tracer, git, scripts: parts.scripts }),
       storedHooksDir: await storedHooksDir(config, dataDir),
       cluster: {
         self: name,

@@ -40,6 +40,7 @@ import {
   type UnservedCopy,
   WriteFence,
 } from "../../storage/index.ts";
+import { StoreAccessCheck } from "../checks/store-check.ts";
 import { dispose, disposeAsync } from "../close-stack.ts";
 import type { NodeParts } from "../node-parts.ts";
 
@@ -70,6 +71,7 @@ export interface OpenedStorage extends StoreIdentity {
   readonly fence: WriteFence;
   readonly store: ObjectStore;
   readonly storeWatch: StoreWatch;
+  readonly accessCheck: StoreAccessCheck;
   readonly storage: RepositoryStorage;
   readonly leases: ReadLeases;
   readonly cache: RepositoryCache;
@@ -90,7 +92,8 @@ export async function openStorage(config: Config, parts: NodeParts, deps: OpenSt
   const storeDeps = { clock, random, logger, metrics, tracer, tasks, openStore, onWaiting };
   const opened = closing.use("object store", await openClusterStore(location.storeUrl, storeOptions, storeDeps, signal), disposeAsync);
   const fence = closing.use("write fence", new WriteFence({ clock, random, logger, tasks, store: opened }), disposeAsync);
-  const fenced = fencedStore(opened, fence);
+  const accessCheck = new StoreAccessCheck(config, { clock, random, logger, tasks, store: opened });
+  const fenced = fencedStore(accessCheck.store, fence);
   const changes = closing.use("change marks", new ChangeTracker({ clock, random, logger, tasks, store: fenced }), disposeAsync);
   const store = trackedStore(fenced, changes);
   const leases = await openLeases(config, parts, deps, store);
@@ -144,7 +147,7 @@ export async function openStorage(config: Config, parts: NodeParts, deps: OpenSt
   storage.cacheRefTablesIn(cache.refTables);
   const cacheWatch = new CacheWatch({ clock, random, logger, tasks, status, probe: () => cache.checkHealth() });
   await cacheWatch.task.runOnce(signal);
-  return { ...identity, hasServed, fence, store, storeWatch, storage, leases, cache, cacheDir, cacheWatch };
+  return { ...identity, hasServed, fence, store, storeWatch, accessCheck, storage, leases, cache, cacheDir, cacheWatch };
 }
 
 /** Sets up the node's part in the protocol of read leases. It takes a lease itself if the store is a bucket, unless leases are turned off. */

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { type AddressInfo, createServer as createTcpServer } from "node:net";
-import { type Clock, CodedError, type KnownRepository, startDeadline } from "../../base/index.ts";
+import { type Clock, CodedError, type KnownRepository, splitHostPort, startDeadline } from "../../base/index.ts";
 import { readPersistedHost } from "../../cluster/index.ts";
 import type { Config, ListenAddress } from "../../config/index.ts";
 import { type LoadBalancer, type RoleEndpointOptions, roleEndpoints, rolePaths } from "../../db/index.ts";
@@ -93,6 +93,11 @@ export class Listeners implements ListenerFacts {
     return this.#advertisement?.current.httpUrl ?? "";
   }
 
+  get tlsHosts(): readonly string[] {
+    const { grpcsAddress = "", httpsAddress = "" } = this.#advertisement?.current ?? {};
+    return [grpcsAddress, httpsAddress].flatMap((address) => splitHostPort(address)?.host ?? []);
+  }
+
   get runningCalls(): number {
     return this.rpc.runningCalls + this.gateway.runningRequests;
   }
@@ -124,7 +129,7 @@ export class Listeners implements ListenerFacts {
   }
 }
 
-function createGrpc(config: Config, { parts, services, pipeline, spread }: ListenersDeps): Promise<RpcServer> {
+function createGrpc(config: Config, { parts, mode, services, pipeline, spread }: ListenersDeps): Promise<RpcServer> {
   const { clock, random, logger, metrics, tracer, tls, status } = parts;
   const { limits, httpAccess } = services;
   const { token } = config.auth;
@@ -150,7 +155,12 @@ function createGrpc(config: Config, { parts, services, pipeline, spread }: Liste
       spread,
       nodeName: services.node.name,
       storageNames: services.storageNames,
-      state: () => ({ state: status.state, serves: status.serves, withdrawn: status.withdrawal !== "", reason: status.waitingFor }),
+      state: () => ({
+        state: status.state,
+        serves: status.serves,
+        withdrawn: status.withdrawal !== "" || Boolean(mode.presence?.storageError),
+        reason: status.waitingFor,
+      }),
     },
   );
 }

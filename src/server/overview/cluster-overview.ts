@@ -168,6 +168,7 @@ function reportOf(status: StatusResponse): NodeReport {
     // Nodes of older versions do not report disks.
     disks: disks.map(({ name = "", roomBytes, sizeBytes }) => ({ name, roomBytes: Number(roomBytes), sizeBytes: Number(sizeBytes) })),
     checks: checks.map(({ name = "", ok = false, message = "", note }) => ({ name, ok, message, ...(note && { note }) })),
+    isFenced: status.state === "fenced",
     drain: drain ? { step: String(drain.step), runningCalls: drain.runningCalls ?? 0 } : undefined,
   };
 }

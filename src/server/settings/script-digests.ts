@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { findScripts } from "../../hooks/index.ts";
+import { ScriptFinder } from "../../hooks/index.ts";
 
 /** Which hook scripts a push would run: their phases, their order and their contents. Files that do not run do not count. */
 export interface ScriptDigests {
@@ -32,7 +32,7 @@ export async function digestScripts(dir: string | undefined, signal: AbortSignal
 
 /** "" if no script would run. */
 async function digestPhases(ownDirs: readonly string[], commonDir: string | undefined, signal: AbortSignal): Promise<string> {
-  const files = await findScripts(ownDirs, commonDir).catch(() => undefined);
+  const files = await new ScriptFinder({ customHooksDir: commonDir, customHooksDirIsDefault: true }).find(ownDirs).catch(() => undefined);
   if (!files) return unreadable;
   const entries: string[] = [];
   for (const phase of phases) {

@@ -3,12 +3,13 @@ import { type Clock, systemClock } from "../../../src/base/index.ts";
 import { loadConfig } from "../../../src/config/index.ts";
 import { NodeTls, type TlsOptions } from "../../../src/network/index.ts";
 import { createMetrics, type Logger, silentLogger } from "../../../src/observability/index.ts";
-import { describeTls } from "../../../src/server/describe-access.ts";
+import { checkTls, expectedTlsHosts } from "../../../src/server/checks/check-tls.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
 import { noJitter } from "../../support/base/sim-random.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 import { configInput } from "../../support/config/config-input.ts";
+import { createCertificate } from "../../support/network/certificates.ts";
 import { TlsFiles } from "../../support/network/tls-files.ts";
 
 let files: TlsFiles;
@@ -54,13 +55,39 @@ test.each<[string, (options: TlsOptions) => Promise<Partial<TlsOptions>>, RegExp
 const checked = (advertiseHost: string) => {
   const { certificatePath = "", keyPath = "" } = files.options;
   const env = { GITALY_TLS_CERTIFICATE_PATH: certificatePath, GITALY_TLS_KEY_PATH: keyPath, GITALY_HTTPS_ADDR: "127.0.0.1:0" };
-  return describeTls(loadConfig(configInput({ env: { ...env, GITALY_ADVERTISE_HOST: advertiseHost } })));
+  const config = loadConfig(configInput({ env: { ...env, GITALY_ADVERTISE_HOST: advertiseHost } }));
+  return checkTls(config, expectedTlsHosts(config), Date.now());
 };
 
 test("a check says when the certificate ends, and fails if it has ended or is for another name", async () => {
   await files.replace(files.issue({ to: inDays(5.5) }));
-  expect(await checked("localhost")).toMatch(/is for 127\.0\.0\.1, localhost and expires on .*, in 5 days; it is time for a new one$/);
+  const message = expect.stringMatching(/is for 127\.0\.0\.1, localhost and expires on .*, in 5 days; it is time for a new one$/);
+  expect(await checked("localhost")).toEqual({ message, note: true });
   expect((await failureOf(checked("git.example.com"))).message).toContain("clients are sent to git.example.com");
   await files.replace(files.issue({ to: inDays(-1) }));
   expect((await failureOf(checked("localhost"))).message).toContain("expired on");
+});
+
+test("a check fails for a certificate that is not valid yet, or whose intermediate has expired", async () => {
+  await files.replace(files.issue({ from: inDays(1) }));
+  expect((await failureOf(checked("localhost"))).message).toContain("is not valid before");
+  const { certificate, ...rest } = files.issue();
+  await files.replace({ ...rest, certificate: `${certificate}\n${files.issue({ to: inDays(-1) }).certificate}` });
+  expect((await failureOf(checked("localhost"))).message).toContain("expired on");
+});
+
+test("a file of CAs needs one that is valid, and the node's own issuer must be", async () => {
+  const expired = createCertificate({ subject: "expired", to: inDays(-1) });
+  const ending = createCertificate({ subject: "ending", to: inDays(3) });
+  const withCas = async (key: string, ...cas: readonly { certificate: string }[]) => {
+    const path = await files.write("cas.crt", cas.map(({ certificate }) => certificate).join("\n"));
+    return await checkTls({ tls: { ...files.options, [key]: path } }, [], Date.now());
+  };
+  for (const key of ["caPath", "clientCaPath"]) {
+    await expect(withCas(key, expired)).rejects.toThrow(/^the CA in .*cas.crt expired on/);
+    expect(await withCas(key, expired, files.authority)).toMatchObject({ note: false });
+    expect(await withCas(key, expired, ending)).toMatchObject({ note: true, message: expect.stringMatching(/the CA in .* expires on/) });
+  }
+  await files.replace(createCertificate({ issuer: expired }));
+  await expect(withCas("caPath", expired, files.authority)).rejects.toThrow("expired on");
 });

@@ -44,8 +44,12 @@ test("listings and creates work while the external primary is down, and the cata
     ["replica", true, expect.any(Number)],
   ]);
 
+  const check = async () => (await reading.cluster.status({})).checks.find(({ name }) => name === "database");
+  expect(await check()).toMatchObject({ ok: true });
+
   await database.primary.stop();
   await until("/primary responds with 503", async () => (await role("/primary")).status === 503);
+  await until("status fails", async () => (await check())?.ok === false);
   expect(await role("/replica?lag=16MB")).toMatchObject({ status: 200 });
   expect(await listed(reading)).toEqual(["before.git"]);
   await writing.repository.createRepository({ repository: repository("meanwhile.git") }, here);
@@ -53,4 +57,9 @@ test("listings and creates work while the external primary is down, and the cata
 
   await database.primary.start();
   await until("meanwhile.git is listed", async () => (await listed(reading)).includes("meanwhile.git"));
+
+  await until("status is ok again", async () => (await check())?.ok === true);
+  await database.sql(database.replicas[0], "SELECT pg_promote()");
+  await until("status names the replica", async () => /is a primary and configured as the replica/.test((await check())?.message ?? ""));
+  expect(await check()).toMatchObject({ ok: false });
 });

@@ -52,8 +52,8 @@ test("all background work of a node in a cluster is monitored", async () => {
       catalog_reconciliation catalog_update catalog_writer change_mark compaction database_announcement database_start
       diff_tree_exit disk_check:data draft_removal expiry fetch_response_write full_pass_reset garbage_collection
       hook_copy_removal hook_delivery hot_repositories hot_repository_prefetch join last_commits_search lease_record lease_renewal
-      lease_revocation lfs_upload load_sample member_poll membership_log move_watch peer_check peer_list peer_monitor peer_search ring_defaults
-      stale_uploads standby_notification store_check store_fault_confirmation store_outage_ping store_recovery stored_hooks_check
+      lease_revocation lfs_upload load_sample local_checks member_poll membership_log move_watch peer_check peer_list peer_monitor peer_search ring_defaults
+      stale_uploads standby_notification store_access_check store_check store_fault_confirmation store_outage_ping store_recovery stored_hooks_check
       use_log warm_up withdrawal write_cleanup write_fence
     `),
   );
@@ -66,7 +66,7 @@ test("all background work of a standalone node is monitored", async () => {
   expect(workOf(node)).toEqual(
     names(`
       cat_file_exit diff_tree_exit disk_check:data disk_check:storage:default draft_removal hook_delivery hook_outbox
-      last_commits_search lfs_upload member_poll repository_deletion storage_check storage_sweep
+      last_commits_search lfs_upload local_checks member_poll repository_deletion storage_check storage_sweep
     `),
   );
 });

@@ -1,11 +1,18 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { neverAborted, quarantinePath } from "../../../src/base/index.ts";
+import { neverAborted, quarantinePath, systemClock } from "../../../src/base/index.ts";
+import { explainError } from "../../../src/cli/errors.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
+import { explainOutbound } from "../../../src/cluster/reachability/explain-failure.ts";
+import { failuresOf } from "../../../src/cluster/reachability/paths.ts";
+import { peerNetwork } from "../../../src/cluster/reachability/peer-network.ts";
+import { testPaths } from "../../../src/cluster/reachability/test-paths.ts";
+import type { ClientTls } from "../../../src/network/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { until } from "../../support/base/until.ts";
 import { git, runGit } from "../../support/git/stock-git.ts";
+import { createCertificate, type TestCertificate } from "../../support/network/certificates.ts";
 import { TlsFiles } from "../../support/network/tls-files.ts";
 import { startCommand } from "../../support/server/gitaly-process.ts";
 import { readFacts, ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
@@ -105,6 +112,41 @@ test("commands reach a node over TLS with its authority from a flag or the envir
   const { caPath = "" } = files.options;
   const members = await run(["members", "--json", "--ca-file", caPath]);
   expect(JSON.parse(members.stdout)).toMatchObject([{ grpc: `grpcs://${node.server.info.grpcs}`, fingerprint: expect.any(String) }]);
-  expect(await run(["status"], caPath)).toMatchObject({ code: 0 });
+  // The fixture's database is absent.
+  expect(await run(["status"], caPath)).toMatchObject({ code: 1, stdout: expect.stringMatching(/^FAIL {2}database.*^ok {4}tls: /ms) });
   expect(await run(["status"])).toMatchObject({ code: 1, stderr: expect.stringMatching(/no node responds \(tls: .*certificate/) });
+});
+
+test("a failed handshake names its cause, and tests of the port do not count as one", async () => {
+  const node = await ready("n1", undefined, { GITALY_TLS_CLIENT_CA_PATH: files.options.caPath ?? "" });
+  const { grpcs = "", https = "" } = node.server.info;
+  const failures = async () => Number(/^gitaly_tls_failed_handshakes_total (.*)/m.exec(await node.metrics())?.[1] ?? 0);
+  const peer = { name: "n1", grpcAddress: grpcs, grpcTls: true, httpUrl: `https://${https}`, gossipAddress: "", supportsProbe: true };
+  const explained = async (given: ClientTls) => {
+    const network = peerNetwork({ token: undefined, tls: () => given }, { resolve: async (host) => [host], ping: async () => true });
+    const { results } = await testPaths({ ...peer, name: node.server.info.node }, {}, { clock: systemClock, network }, neverAborted);
+    return failuresOf(results)
+      .map((failure) => explainOutbound(peer, failure))
+      .join();
+  };
+  const as = ({ certificate, key }: TestCertificate) => ({ ...tls(), cert: certificate, key });
+  const member = as(files.issue());
+  expect(await explained(member)).toBe("");
+  expect(await explained(member)).toBe("");
+  expect(await failures()).toBe(0);
+  expect(await explained(tls())).toContain("refuses the caller's certificate");
+  await until("the handshake is counted", async () => (await failures()) > 0);
+  expect(await explained(as(createCertificate()))).toContain("refuses the caller's certificate");
+  expect(await explained({ ...member, ca: createCertificate().certificate })).toContain("unknown CA");
+  for (const [wanted, text] of [
+    [{ hosts: ["elsewhere"] }, "does not cover that host"],
+    [{ from: new Date("2048-01-01") }, "not valid yet"],
+    [{ to: new Date("2021-01-01") }, "has expired; renew it"],
+  ] as const) {
+    await files.replace(files.issue(wanted));
+    await node.runTask("tls_reload");
+    expect(await explained(member)).toContain(text);
+  }
+  await using client = new GitalyClient({ addresses: overTls(node), tls: member });
+  expect(explainError(await failureOf(client.cluster.status({})), grpcs).lines[1]).toMatch(/^hint: the node's certificate .* has expired/);
 });

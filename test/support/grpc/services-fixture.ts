@@ -358,6 +358,7 @@ export class ServicesFixture {
       signer: { committer: undefined, sign: async () => undefined, hasSigned: async () => false, openKeyring: none },
       memory: new MemoryBudget(),
       version: "2.45.0",
+      checkProgram: none,
       running: 0,
       advertise: none,
       uploadPack: none,

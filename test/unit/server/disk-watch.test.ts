@@ -1,3 +1,4 @@
+import { statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
@@ -41,4 +42,22 @@ test("what the cache can free counts as room, and a directory that is missing hi
   expect(await metrics.expose()).not.toContain('disk="gone"');
   expect(watch.disks.map(({ name }) => name)).toEqual(["data"]);
   expect(watch.disks[0]?.roomBytes).toBe(await metric("gitaly_disk_room_bytes"));
+});
+
+test("a disk that is nearly full is a note, and one that is full fails", async () => {
+  await using dir = await tempDir();
+  const { bavail, blocks, bsize } = await statfs(dir.path);
+  const checksWith = async (roomBytes: number) => {
+    // The cache's share is added to the free space.
+    const cacheBytes = () => roomBytes - bavail * bsize;
+    const deps = { clock: new SimClock(), logger: silentLogger, metrics: createMetrics(), random: noJitter, cacheBytes };
+    await using watch = new DiskWatch({ dirs: new Map([["data", dir.path]]), cacheDir: dir.path }, deps);
+    await until("the disk is measured", () => watch.disks.length > 0);
+    return watch.checks;
+  };
+  expect(await checksWith(blocks * bsize)).toEqual([]);
+  expect(await checksWith(blocks * bsize * 0.025)).toMatchObject([{ ok: true, note: true }]);
+  expect(await checksWith(-blocks * bsize)).toEqual([
+    { name: "disks", ok: false, message: `no space or no inodes left: data (${dir.path})` },
+  ]);
 });

@@ -2,18 +2,16 @@ import type { CallContext, RequestOf, ResponseOf } from "../../server/index.ts";
 import type { NodeCheck, ServicesDeps } from "../services-deps.ts";
 import { drainMessage } from "./drain-message.ts";
 
-/** Status: this node's state. Unless the caller asks for a comparison of settings, the call responds from memory and probes nothing. */
+/** Status: this node's state. Unless the caller asks for a refresh or a comparison of settings, the call responds from memory and probes nothing. */
 export function status(deps: Pick<ServicesDeps, "node" | "view" | "database" | "clock" | "standalone" | "settings">) {
   return async (request?: RequestOf<"Status">, call?: Pick<CallContext, "signal">): Promise<ResponseOf<"Status">> => {
     const compared = request?.compareSettings && call ? await deps.settings.compare(call.signal) : [];
     const { node } = deps;
+    if (request?.refresh && call) await node.refreshChecks?.(call.signal);
     const { members, ring } = deps.view();
     const { state, checks } = node.state();
     const locations = node.locations();
     const drain = node.drainProgress();
-    const all = new Map<string, NodeCheck>(
-      [...node.diagnostics(), ...discoveryCheck(deps.database()), ...checks, ...compared].map((check) => [check.name, check]),
-    );
     return {
       node: node.name,
       clusterId: node.clusterId(),
@@ -24,7 +22,7 @@ export function status(deps: Pick<ServicesDeps, "node" | "view" | "database" | "
       ringFingerprint: deps.standalone ? "" : ring.fingerprint,
       memberCount: members.length,
       siteCount: ring.sites.length,
-      checks: [...all.values()],
+      checks: onePerName([...node.diagnostics(), ...discoveryCheck(deps.database()), ...checks, ...compared]),
       objectStorage: locations.objectStorage,
       database: locations.database,
       cacheBytes: String(node.cacheBytes()),
@@ -34,6 +32,17 @@ export function status(deps: Pick<ServicesDeps, "node" | "view" | "database" | "
       ...(drain && { drain: drainMessage(node.name, drain) }),
     };
   };
+}
+
+/** Of several checks with one name, keeps the worst, and the last among equals. */
+function onePerName(checks: readonly NodeCheck[]): NodeCheck[] {
+  const severity = ({ ok, note }: NodeCheck) => (ok ? Number(note === true) : 2);
+  const worst = new Map<string, NodeCheck>();
+  for (const check of checks) {
+    const known = worst.get(check.name);
+    if (!known || severity(check) >= severity(known)) worst.set(check.name, check);
+  }
+  return [...worst.values()];
 }
 
 /** The check of the database discovery. Empty without discovery. */

@@ -3,7 +3,7 @@ import { formatSize } from "../layout/format-size.ts";
 import { plainText } from "../layout/plain-text.ts";
 import { TableHead } from "../layout/table-head.tsx";
 import type { ClusterNode, ClusterSnapshot, DatabaseServer } from "./cluster-status.ts";
-import { type CheckSummary, checkSummaries, formatPercent, isGone, nodeState, pageOnNode, ringHealth } from "./cluster-texts.ts";
+import { type CheckSummary, checkSummaries, clusterHealth, formatPercent, isGone, nodeState, pageOnNode } from "./cluster-texts.ts";
 
 /** The parts of the cluster page by id. Each is sent again when it changes. */
 export function clusterParts(snapshot: ClusterSnapshot) {
@@ -19,8 +19,7 @@ export function clusterParts(snapshot: ClusterSnapshot) {
 const maxEvents = 30;
 
 function HealthSummary({ snapshot }: { readonly snapshot: ClusterSnapshot }): Child {
-  if (snapshot.clusterId === "") return "Standalone mode. This node serves repositories from its own disks and is not part of a cluster.";
-  const { isGood, text } = ringHealth(snapshot);
+  const { isGood, text } = clusterHealth(snapshot);
   return <span class={isGood ? "good" : "warn"}>{plainText(text)}</span>;
 }
 

@@ -9,6 +9,8 @@ export interface NodeReport {
   readonly cacheBytes: number;
   readonly disks: readonly { readonly name: string; readonly roomBytes: number; readonly sizeBytes: number }[];
   readonly checks: readonly { readonly name: string; readonly ok: boolean; readonly message: string; readonly note?: boolean }[];
+  /** Whether it takes no writes because its store was moved. */
+  readonly isFenced?: boolean;
   /** The progress of its drain. Undefined if it is not draining. */
   readonly drain: { readonly step: string; readonly runningCalls: number } | undefined;
 }

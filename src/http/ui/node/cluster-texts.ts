@@ -9,6 +9,20 @@ export interface Health {
 const listFormat = new Intl.ListFormat("en");
 const goneStates: readonly string[] = ["failed", "left"];
 
+/** The headline of the page: a fault of the ring, and the failing checks. */
+export function clusterHealth(snapshot: Pick<ClusterSnapshot, "self" | "nodes" | "clusterId">): Health {
+  const standalone = {
+    isGood: true,
+    text: "Standalone mode. This node serves repositories from its own disks and is not part of a cluster.",
+  };
+  const ring = snapshot.clusterId === "" ? standalone : ringHealth(snapshot);
+  const failing = checkSummaries(snapshot.nodes).filter(({ failed }) => failed > 0);
+  if (failing.length === 0) return ring;
+  const names = listFormat.format(failing.map(({ name }) => name.replaceAll("_", " ")));
+  const text = `${failing.length === 1 ? "A check fails" : "Checks fail"}: ${names}.`;
+  return { isGood: false, text: ring.isGood ? text : `${ring.text} ${text}` };
+}
+
 /** Whether all nodes see the same ring, as far as this node knows. */
 export function ringHealth({ self, nodes }: Pick<ClusterSnapshot, "self" | "nodes">): Health {
   const live = nodes.filter((node) => !isGone(node));
@@ -49,6 +63,7 @@ export function nodeState(node: ClusterNode): { readonly state: string; readonly
   if (isResponding === false) return { state: status, remark: "unreachable from this node" };
   // Other nodes learn of a drain only after the repositories are handed over.
   if (report?.drain) return { state: "draining", remark: formatDrain(report.drain) };
+  if (report?.isFenced) return { state: "fenced", remark: "its store was moved" };
   return { state: status, remark: note.replace(/^owns nothing: /, "") };
 }
 

@@ -1,6 +1,13 @@
 import { expect, test } from "vitest";
 import type { ClusterNode } from "../../../../src/http/ui/index.ts";
-import { checkSummaries, formatPercent, nodeState, pageOnNode, ringHealth } from "../../../../src/http/ui/node/cluster-texts.ts";
+import {
+  checkSummaries,
+  clusterHealth,
+  formatPercent,
+  nodeState,
+  pageOnNode,
+  ringHealth,
+} from "../../../../src/http/ui/node/cluster-texts.ts";
 import { clusterNode, nodeReport } from "../../../support/http/cluster-node.ts";
 
 const silent = { isResponding: false, report: undefined };
@@ -75,4 +82,15 @@ test("small shares keep a digit", () => {
 test("a page links only to addresses of the web", () => {
   expect(pageOnNode("https://a.example/", "/-/cluster")).toBe("https://a.example/-/cluster");
   for (const url of ["", "javascript:alert(1)//", "http://", "data:text/html,x"]) expect(pageOnNode(url, "/-/cluster")).toBeUndefined();
+});
+
+test("the headline names failing checks, in a cluster and outside of one, and ignores notes", () => {
+  const health = (clusterId: string, ok: boolean) => {
+    const report = nodeReport({ checks: [{ name: "object_storage", ok, note: ok, message: "?" }] });
+    return clusterHealth({ self: "a", clusterId, nodes: [clusterNode("a", { report })] });
+  };
+  for (const clusterId of ["c1", ""]) {
+    expect(health(clusterId, false)).toEqual({ isGood: false, text: "A check fails: object storage." });
+    expect(health(clusterId, true).isGood).toBe(true);
+  }
 });
