@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 
-const intervalMs = 20;
+/** A tenth of the time waited so far, within these limits. Many conditions call a node, and would otherwise keep a core busy. */
+const intervalMs = { least: 20, most: 200 };
 const observeLimitMs = 5000;
 const timedOut = Symbol("timed out");
 
@@ -14,12 +15,13 @@ export async function until(
   limitMs = 60_000,
   observe?: () => unknown,
 ): Promise<void> {
-  const endMs = performance.now() + limitMs;
+  const startMs = performance.now();
+  const endMs = startMs + limitMs;
   do {
     const holds = await within(endMs - performance.now(), condition());
     if (holds === timedOut) break;
     if (holds) return;
-    await delay(intervalMs);
+    await delay(Math.min(Math.max((performance.now() - startMs) / 10, intervalMs.least), intervalMs.most));
   } while (performance.now() < endMs);
   throw new Error(`after ${limitMs} ms still not: ${what}${observe === undefined ? "" : `; last state: ${await stateOf(observe)}`}`);
 }

@@ -1,9 +1,10 @@
 import { existsSync } from "node:fs";
-import { access, appendFile, cp, mkdtemp, rename, rm, writeFile } from "node:fs/promises";
+import { access, appendFile, mkdtemp, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import pg from "pg";
 import { locateBinaries } from "../../../src/catalog/embedded/binaries.ts";
 import { createRunner, type Runner } from "../../../src/catalog/embedded/runner.ts";
+import { runProgram } from "../base/run-program.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import { until } from "../base/until.ts";
 import { reservePort } from "../network/reserved-port.ts";
@@ -125,18 +126,24 @@ async function initializeFromTemplate(runner: Runner, dir: string): Promise<void
   const shared = sharedDirectory();
   if (shared === undefined) return await initialize(runner, dir);
   const template = join(shared, "postgres");
-  if (existsSync(template)) return await cp(template, dir, { recursive: true });
+  if (existsSync(template)) return await copyDirectory(template, dir);
   await initialize(runner, dir);
   const draft = join(await mkdtemp(`${template}-`), "data");
-  await cp(dir, draft, { recursive: true });
+  await copyDirectory(dir, draft);
   await rename(draft, template).catch((error: NodeJS.ErrnoException) => {
     // Another worker was faster.
     if (error.code !== "ENOTEMPTY" && error.code !== "EEXIST") throw error;
   });
 }
 
+/** A data directory has a thousand files, for which Node's `cp` takes six times the CPU time. */
+async function copyDirectory(from: string, to: string): Promise<void> {
+  const { code, stderr } = await runProgram("cp", ["-Rp", from, to], { env: { PATH: process.env["PATH"] } });
+  if (code !== 0) throw new Error(`cp failed: ${stderr}`);
+}
+
 async function makeReplica(runner: Runner, primaryDir: string, dir: string, index: number, primaryPort: number): Promise<PostgresServer> {
-  await cp(primaryDir, dir, { recursive: true });
+  await copyDirectory(primaryDir, dir);
   await writeFile(join(dir, "standby.signal"), "");
   const port = await reservePort();
   await appendFile(
