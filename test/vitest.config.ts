@@ -11,13 +11,14 @@ import { projectFiles } from "./support/project/source-files.ts";
 /**
  * The modes:
  * - "short" (`npm test`): the projects in `alwaysWhole`, and of the others the `.smoke.test.ts` files;
- * - "rest": what "short" leaves out;
- * - "soak": the projects in `soakOnly`, and every file that has a size or a seed, at its full size and with a fresh seed;
+ * - "rest": what "short" leaves out, without `repeats`;
+ * - "soak": the projects in `soakOnly`, `repeats`, and every file that has a size or a seed, at its full size and with a fresh seed;
  * - "network": the files that depend most on Node's sockets, TLS, HTTP and HTTP/2, which CI repeats on newer versions of Node.
  * Without a mode, any file can be run by name.
  */
 const alwaysWhole = ["unit", "compliance"];
 const soakOnly = ["soak", "bench"];
+const repeats = readFileSync(join(packageRoot, "test", "soak", "repeats.txt"), "utf8").match(/^test\/.*/gm) ?? [];
 /** `npm run check` runs it. */
 const houseRules = "test/unit/tidy.test.ts";
 
@@ -34,10 +35,12 @@ const networkFiles: Readonly<Record<string, readonly string[]>> = {
   e2e: ["cluster.smoke"],
 };
 
-function sizedOrSeededFilesOf(name: string): string[] {
+function soakFilesOf(name: string): string[] {
+  const isSizedOrSeeded = (path: string) =>
+    / from "(fast-check|.*\/project\/soak\.ts)";$/m.test(readFileSync(join(packageRoot, path), "utf8"));
   return projectFiles
     .filter((path) => path.startsWith(`test/${name}/`) && path.endsWith(".test.ts"))
-    .filter((path) => / from "(fast-check|.*\/project\/soak\.ts)";$/m.test(readFileSync(join(packageRoot, path), "utf8")));
+    .filter((path) => repeats.includes(path) || isSizedOrSeeded(path));
 }
 
 function filesOf(name: string, mode: string): { readonly include: string[]; readonly exclude: string[] } {
@@ -49,9 +52,9 @@ function filesOf(name: string, mode: string): { readonly include: string[]; read
     case "short":
       return { include: soakOnly.includes(name) ? [] : [short], exclude: [...exclude, houseRules] };
     case "rest":
-      return { include: soakOnly.includes(name) ? [] : [all], exclude: [...exclude, short] };
+      return { include: soakOnly.includes(name) ? [] : [all], exclude: [...exclude, short, ...repeats] };
     case "soak":
-      return { include: soakOnly.includes(name) ? [all] : sizedOrSeededFilesOf(name), exclude };
+      return { include: soakOnly.includes(name) ? [all] : soakFilesOf(name), exclude };
     case "network":
       return { include: (networkFiles[name] ?? []).map((files) => `test/${name}/${files}.test.ts`), exclude };
     default:
@@ -102,7 +105,7 @@ export default defineConfig(({ mode }) => {
       ...filesOf(name, mode),
       setupFiles: "test/support/project/file-setup.ts",
       ...(setup === undefined ? {} : { globalSetup: setup }),
-      env: mode === "soak" ? { TEST_SOAK: "1" } : {},
+      env: { soak: { TEST_SOAK: "1" }, rest: { TEST_NO_REPEATS: "1" } }[mode] ?? {},
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,
       // The runner's own second is too short for a busy machine.

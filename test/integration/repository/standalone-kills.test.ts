@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { runKillRounds } from "../../support/cluster/kill-rounds.ts";
 import { sized, testSeed } from "../../support/project/soak.ts";
 
-const rounds = sized({ ci: 12, soak: 200 });
+const rounds = sized({ ci: 6, soak: 200 });
 
 test(
   `${rounds} pushes during which the node or a git child is killed leave a sound repository each time, and the next push works`,

@@ -13,7 +13,7 @@ type Scope = "one" | "all";
 
 interface Fault {
   readonly name: string;
-  /** The soak run has both scopes of every fault. */
+  /** CI cuts off each of gossip, gRPC, the store and the database once. The soak run has both scopes of every fault. */
   readonly inCi: readonly Scope[];
   /** Applies the fault to one host. */
   readonly inject?: (host: Host, cluster: HostCluster) => unknown;
@@ -39,7 +39,7 @@ const dropFromPeers =
 const faults: readonly Fault[] = [
   {
     name: "a wrong advertised address",
-    inCi: ["one"],
+    inCi: [],
     atStart: true,
     args: ({ hosts }) => `--advertise-host ${hosts.idleAddress}`,
     message: /membership: gitaly-1:8075 cannot reach this node at \S+\.13:8075 \(gRPC, TCP\): connection refused; .*advertise_host/,
@@ -63,7 +63,7 @@ const faults: readonly Fault[] = [
   },
   {
     name: "an HTTP port that becomes filtered",
-    inCi: ["all"],
+    inCi: [],
     inject: dropFromPeers("tcp dport 8076"),
     message: /ring: withdrawn: .* cannot reach this node at \S+:8076 \(HTTP, TCP\): timed out; allow TCP port 8076/,
     messageIfAll: /^membership: .*:8076 \(HTTP, TCP\): timed out; allow TCP port 8076/,
@@ -71,7 +71,7 @@ const faults: readonly Fault[] = [
   },
   {
     name: "filtered UDP",
-    inCi: ["all"],
+    inCi: [],
     atStart: true,
     inject: dropFromPeers("meta l4proto udp"),
     message: /^membership: .*:7946 \(gossip, UDP\): timed out; allow UDP port 7946/,
@@ -79,7 +79,7 @@ const faults: readonly Fault[] = [
   },
   {
     name: "no DNS",
-    inCi: ["one"],
+    inCi: [],
     atStart: true,
     inject: (host) => host.setHostsFile([]),
     message: /^membership: cannot join http:\/\/gitaly-1.internal: the host name does not resolve/,
@@ -87,7 +87,7 @@ const faults: readonly Fault[] = [
   },
   {
     name: "a store that becomes silent",
-    inCi: ["one", "all"],
+    inCi: ["one"],
     inject: (host, { store }) => host.setFirewall({ output: [`tcp dport ${store.port} drop`] }),
     message: /object_storage: the object store does not respond[\s\S]*ring: withdrawn: .*although a peer reaches it/,
     messageIfAll: /^object_storage: the object store does not respond(\nbackground_tasks: .*)?$/,

@@ -9,7 +9,7 @@ import { runAtScale } from "./run-at-scale.ts";
 const timeout = sized({ ci: 900_000, soak: 3_600_000 });
 
 test.each(clusterThemes)("no history of a cluster has a stale read, a lost push or a lost hook (%s)", { timeout }, async (theme) => {
-  const count = sized({ ci: 4, soak: 50 });
+  const count = sized({ ci: 2, soak: 50 });
   const { ran, counts, failure } = await runHistoryJob({ simulator: "cluster", seed: testSeed(), count, theme });
   expect(failure).toBeUndefined();
   expect(ran).toBe(count);

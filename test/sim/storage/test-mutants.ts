@@ -36,8 +36,8 @@ export function testMutants(mutants: readonly Mutant[], { earlierSeeds, ...searc
   });
 }
 
-/** The text of each edited file, by path. */
-function editedFiles(edits: readonly Edit[]): Map<string, string> {
+/** The text of each edited file, by path. Throws if an edit does not apply. */
+export function editedFiles(edits: readonly Edit[]): Map<string, string> {
   const texts = new Map<string, string>();
   for (const { file, find, replace } of edits) {
     const path = join(packageRoot, file);

@@ -3,6 +3,7 @@ import { credentials, Metadata, type ServiceError, type status } from "@grpc/grp
 import { describe, inject } from "vitest";
 import { messageCodec } from "../../../src/proto/index.ts";
 import type { TempRepo } from "../git/temp-repo.ts";
+import { omitsRepeats } from "../project/soak.ts";
 import type { GitalyNodes } from "./gitaly-nodes.ts";
 import { grpcObject } from "./grpc-object.ts";
 
@@ -173,8 +174,9 @@ function detailOf(error: ServiceError): CallFailure["detail"] {
   return type === undefined ? undefined : { type, message: messageCodec<object, Message>(type).decode(details[0].value) };
 }
 
-/** Defines the same tests for a node of a cluster and for one on a plain disk. */
+/** Defines the same tests for a node of a cluster and, as a repeat, for one on a plain disk. */
 export function onEachKindOfNode(define: (node: GitalyCaller) => void): void {
   const nodes: GitalyNodes = inject("gitalyNodes");
-  describe.each(["cluster", "standalone"] as const)("%s", (kind) => define(new GitalyCaller(nodes[kind])));
+  const kinds: (keyof GitalyNodes)[] = omitsRepeats ? ["cluster"] : ["cluster", "standalone"];
+  describe.each(kinds)("%s", (kind) => define(new GitalyCaller(nodes[kind])));
 }

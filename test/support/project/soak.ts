@@ -8,6 +8,9 @@ export function sized<T>(sizes: { readonly ci: T; readonly soak: T }): T {
   return isSoak ? sizes.soak : sizes.ci;
 }
 
+/** Whether this is `npm run test:rest`. It leaves out repeats that the soak and a run of a file by name have. */
+export const omitsRepeats: boolean = process.env["TEST_NO_REPEATS"] === "1";
+
 const seedLimit = 2 ** 28;
 
 /** A positive seed below 2^28: `TEST_SEED` if set, or else 1, so that an old fault cannot fail an unrelated change. */
