@@ -1,5 +1,6 @@
-import type { Clock } from "../../base/index.ts";
-import { poolEndedMessage, poolTimeoutMessage } from "./error-class.ts";
+import { type Clock, CodedError } from "../../base/index.ts";
+import { ConnectionCeiling } from "./connection-ceiling.ts";
+import { errorClass, poolEndedMessage, poolTimeoutMessage } from "./error-class.ts";
 import type { RoleClient } from "./role-client.ts";
 
 /** Size and time limits of a pool. */
@@ -11,6 +12,8 @@ export interface ConnectionPoolOptions {
   readonly queueTimeoutMs: number;
   readonly idleTimeoutMs: number;
   readonly maxLifetimeMs: number;
+  /** Callers can use another server, so they do not wait while this one grants the pool no connection at all. Default false. */
+  readonly failsFast?: boolean;
 }
 
 export interface ConnectionPoolDeps {
@@ -25,6 +28,8 @@ export interface ConnectionPoolDeps {
   readonly isHealthy: () => boolean;
   /** Called when an idle connection is lost. */
   readonly onIdleError: (error: Error) => void;
+  /** Called when a connect has failed and the callers keep waiting. */
+  readonly onGrowthFailure?: (error: unknown) => void;
 }
 
 /** A connection of the pool, with its state. */
@@ -74,11 +79,14 @@ export class ConnectionPool {
   /** Waiters and when they came. The first one has waited longest. */
   readonly #waiters = new Map<Waiter, number>();
   readonly #closing = new Set<Promise<void>>();
+  readonly #ceiling: ConnectionCeiling;
   #opening = 0;
   #lent = 0;
   #parked = 0;
   /** When a waiter last got a connection. */
   #servedAtMs = Number.NEGATIVE_INFINITY;
+  /** When a working connection was last returned. */
+  #returnedAtMs = Number.NEGATIVE_INFINITY;
   #waitTimer: Disposable | undefined;
   #idleTimer: Disposable | undefined;
   #ended: Promise<void> | undefined;
@@ -87,6 +95,7 @@ export class ConnectionPool {
   constructor(options: ConnectionPoolOptions, deps: ConnectionPoolDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#ceiling = new ConnectionCeiling(deps.clock, () => this.#openMore());
   }
 
   /** Number of connections that are open or being opened. */
@@ -110,10 +119,16 @@ export class ConnectionPool {
 
   /** Whether the pool is full because its connections are in use, not because a connect hangs. */
   get exhausted(): boolean {
+    if (this.#ceiling.failure && this.#idle.length === 0 && this.#isServing) return true;
     if (this.#counted < this.#options.size || this.#idle.length > 0 || this.#opening === this.#counted) return false;
     // A connection that is being opened replaces one that was just closed, unless the connect takes long.
     const sinceMs = this.#deps.clock.monotonic() - this.#options.waitMs / 2;
     return this.#opening === 0 || [...this.#connections].every(({ state, openedAtMs }) => state !== "opening" || openedAtMs > sinceMs);
+  }
+
+  /** Whether the server is at its connection limit, and the pool has no connection to wait for. */
+  get shutOut(): boolean {
+    return this.#ceiling.isBackingOff && this.#opening === 0 && !this.#isServing;
   }
 
   /** Lends an idle connection, if there is one. Return it once with `give`. */
@@ -131,6 +146,7 @@ export class ConnectionPool {
     }
     this.#waiters.set(waiter, this.#deps.clock.monotonic());
     this.#openMore();
+    this.#refuseIfShutOut();
     this.#watchWaiters();
   }
 
@@ -145,7 +161,10 @@ export class ConnectionPool {
     const nowMs = this.#deps.clock.monotonic();
     const usable = !connection.broken && !connection.unwanted && !this.#isOld(connection, nowMs);
     if (usable && connection.dirty) return void this.#reset(connection);
-    if (connection.state === "lent") this.#lent--;
+    if (connection.state === "lent") {
+      this.#lent--;
+      if (!connection.broken) this.#returnedAtMs = nowMs;
+    }
     const waiter = usable ? this.#nextWaiter() : undefined;
     if (waiter) {
       this.#servedAtMs = nowMs;
@@ -195,17 +214,32 @@ export class ConnectionPool {
   async #end(): Promise<void> {
     for (const connection of this.#idle.splice(0)) this.#close(connection);
     this.#idleTimer?.[Symbol.dispose]();
+    // Present waiters get their last connect now.
+    this.#ceiling.remove();
+    this.#openMore();
     if (this.#connections.size > 0) {
       await new Promise<void>((resolve) => {
         this.#onEmpty = resolve;
       });
     }
     this.#waitTimer?.[Symbol.dispose]();
+    this.#ceiling.remove();
     await Promise.all(this.#closing);
   }
 
   get #counted(): number {
     return this.#connections.size - this.#parked;
+  }
+
+  /** Whether a connection works and will be returned. */
+  get #hasWorking(): boolean {
+    for (const { state, broken, parked } of this.#connections) if (state !== "opening" && !broken && !parked) return true;
+    return false;
+  }
+
+  /** The same, or one did just now: the server may still count a closed connection when its replacement connects. */
+  get #isServing(): boolean {
+    return this.#returnedAtMs > this.#deps.clock.monotonic() - this.#options.waitMs || this.#hasWorking;
   }
 
   #unpark(connection: PooledConnection): void {
@@ -239,9 +273,9 @@ export class ConnectionPool {
     return undefined;
   }
 
-  /** Opens a connection for each waiter, as far as the pool's size allows. */
+  /** Opens a connection for each waiter, as far as the pool's size and the server allow. */
   #openMore(): void {
-    while (this.#opening < this.#waiters.size && this.#counted < this.#options.size) void this.#open();
+    while (this.#opening < this.#waiters.size && this.#counted < this.#options.size && this.#ceiling.allows(this.total)) void this.#open();
   }
 
   async #open(): Promise<void> {
@@ -252,12 +286,40 @@ export class ConnectionPool {
       await connection.client.connect();
       await this.#deps.verify(connection);
       this.#opening--;
+      this.#ceiling.noteSuccess(this.total, this.#options.size + this.#parked);
       this.give(connection);
+      this.#openMore();
     } catch (error) {
       this.#opening--;
-      this.#nextWaiter()?.refused(error);
+      if (this.#mayWaitAfter(error)) {
+        this.#ceiling.noteFailure(this.total - (connection ? 1 : 0), error);
+        this.#deps.onGrowthFailure?.(error);
+        this.#refuseIfShutOut();
+      } else {
+        this.#ceiling.remove();
+        this.#nextWaiter()?.refused(error);
+      }
       if (connection) this.#close(connection);
     }
+  }
+
+  /** Whether the callers keep waiting after a failed connect: for a connection that works, or for a free slot of the server. */
+  #mayWaitAfter(error: unknown): boolean {
+    if (errorClass(error) === "overload") return !this.#ended || this.#hasWorking;
+    // The server has another role now, so its callers belong elsewhere.
+    if (CodedError.is(error, "database_unavailable")) return false;
+    return this.#hasWorking && this.#deps.isHealthy();
+  }
+
+  #refuseIfShutOut(): void {
+    if (!this.#options.failsFast || !this.shutOut || !this.#limitError) return;
+    for (let waiter = this.#nextWaiter(); waiter; waiter = this.#nextWaiter()) waiter.refused(this.#limitError);
+  }
+
+  /** The server's error, while it is at its connection limit. */
+  get #limitError(): unknown {
+    const error = this.#ceiling.failure?.error;
+    return errorClass(error) === "overload" ? error : undefined;
   }
 
   #add(client: RoleClient): PooledConnection {
@@ -295,6 +357,7 @@ export class ConnectionPool {
 
   #closeUnused(): void {
     this.#idleTimer = undefined;
+    if (this.#idle.length > 0) this.#ceiling.remove();
     const nowMs = this.#deps.clock.monotonic();
     const { idleTimeoutMs } = this.#options;
     const isUnused = (one: PooledConnection) => nowMs - one.idleSinceMs >= idleTimeoutMs || this.#isOld(one, nowMs);
@@ -317,6 +380,11 @@ export class ConnectionPool {
     return isBusy && this.#deps.isHealthy() ? queueTimeoutMs : waitMs;
   }
 
+  #timeoutError(): unknown {
+    const { failure } = this.#ceiling;
+    return this.#limitError ?? new Error(poolTimeoutMessage, failure && { cause: failure.error });
+  }
+
   #watchWaiters(): void {
     if (this.#waitTimer) return;
     const [firstSinceMs] = this.#waiters.values();
@@ -328,7 +396,7 @@ export class ConnectionPool {
       const expiredMs = clock.monotonic() - this.#waitMs;
       for (const sinceMs of this.#waiters.values()) {
         if (sinceMs > expiredMs) break;
-        this.#nextWaiter()?.refused(new Error(poolTimeoutMessage));
+        this.#nextWaiter()?.refused(this.#timeoutError());
       }
       this.#watchWaiters();
     });

@@ -73,6 +73,9 @@ const tlsCode =
 // PgBouncer sends these to an accepted client if it has no server for it. The statement was not passed on.
 const poolerHasNoServer = /^(server login has been failing|query_wait_timeout|client_login_timeout)/;
 
+// PgBouncer's limits on clients: in all, per database and per user.
+const poolerIsFull = /^(no more connections allowed|client connections exceeded)/;
+
 const poolerRefusesSettings = /^(unsupported startup parameter|SSL required|no such (database|user))/;
 
 /** No connection could be obtained. Nothing was sent, so the call may be repeated on any server. */
@@ -102,6 +105,7 @@ export function errorClass(error: unknown): ErrorClass {
   if (code === "0A000" && /hot standby|during recovery/.test(message)) return "misroute";
   if (code === "55000" && message.includes("recovery is in progress")) return "misroute";
   if (code === "08P01" && poolerHasNoServer.test(message)) return "connect_failed";
+  if (code === "08P01" && poolerIsFull.test(message)) return "overload";
   // For example a wrong number of parameters.
   if (code === "08P01" && severity === "ERROR") return "statement";
   const found = byState[code] ?? byErrno[code];

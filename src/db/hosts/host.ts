@@ -98,7 +98,7 @@ export class Host {
     this.#toFail = new OverdueStatements(this.#running, limitMs + cancelGraceMs, (statement) => statement.timeOut(), deps.clock);
     const { poolSize: size, connectTimeoutMs: waitMs, idleTimeoutMs, maxLifetimeMs } = options;
     this.#pool = new ConnectionPool(
-      { size, waitMs, queueTimeoutMs: options.queueTimeoutMs ?? waitMs, idleTimeoutMs, maxLifetimeMs },
+      { size, waitMs, queueTimeoutMs: options.queueTimeoutMs ?? waitMs, idleTimeoutMs, maxLifetimeMs, failsFast: role === "replica" },
       {
         clock: deps.clock,
         create: () => this.#newClient(address),
@@ -106,6 +106,7 @@ export class Host {
         reset: (connection) => resetSession(connection, waitMs, deps.clock),
         isHealthy: deps.isHealthy ?? (() => true),
         onIdleError: (error) => deps.logger.debug("idle database connection lost", { host: this.name, error }),
+        onGrowthFailure: (error) => this.#onGrowthFailure(error),
       },
     );
     this.#statements = {
@@ -137,10 +138,10 @@ export class Host {
     return this.#pool.users;
   }
 
-  /** Whether reads should prefer other replicas, because this one has its maximum number of callers or has just lost a connection. */
+  /** Whether reads should prefer other replicas, because this one has too many callers, grants no connection or has just lost one. */
   get avoided(): boolean {
     if (this.role !== "replica") return false;
-    return this.outstanding >= this.#options.maxOutstandingPerReplica || this.#justLost();
+    return this.outstanding >= this.#options.maxOutstandingPerReplica || this.#pool.shutOut || this.#justLost();
   }
 
   /** Number of open connections, of idle ones among them, and of callers that wait for one. */
@@ -306,6 +307,12 @@ export class Host {
     signal.throwIfAborted();
     const { poolSize, maxQueuedPerServer } = this.#options;
     if (this.#pool.users >= poolSize + maxQueuedPerServer) throw new NotConnectedError(this.name, "overload", undefined);
+  }
+
+  /** The server stays in use. If it has died, its checks and its open connections show that. */
+  #onGrowthFailure(error: unknown): void {
+    this.#deps.logger.debug("no further database connection; callers queue", { host: this.name, error });
+    if (connectErrorClass(error) === "connect_failed") this.#deps.onConnectionFailure?.();
   }
 
   #refusal(error: unknown): NotConnectedError {

@@ -1,6 +1,6 @@
 import { type Clock, CodedError, sharedAbortController } from "../../base/index.ts";
 import type { ServerAddress } from "./connection-url.ts";
-import { connectErrorClass, isRefusedFunction, NotConnectedError } from "./error-class.ts";
+import { connectErrorClass, errorClass, isRefusedFunction, NotConnectedError } from "./error-class.ts";
 import { type ClientOptions, clientConfig, RoleClient } from "./role-client.ts";
 import { type FactsRow, factsOf, factsSql, type ProbeDepth, privilegesSql, type ServerFacts, withKnownTimeline } from "./server-facts.ts";
 import { querySessionDefaults, type SessionDefaults } from "./session-defaults.ts";
@@ -55,7 +55,7 @@ export class ServerProbe implements AsyncDisposable {
     const connected = await patiently(this.#clock, patienceMs, this.#connection, signal);
     try {
       const facts = await patiently(this.#clock, patienceMs, this.#ask(connected, depth), signal);
-      if (this.#clock.monotonic() - connected.sinceMs > maxLifetimeMs) this.reconnect();
+      if (this.#clock.monotonic() - connected.sinceMs > maxLifetimeMs) this.#connection &&= this.#connect(connected);
       return facts;
     } catch (error) {
       // The answer may still arrive and would be taken for that of the next check.
@@ -78,14 +78,28 @@ export class ServerProbe implements AsyncDisposable {
     await connection?.then(({ client }) => client.end()).catch(() => {});
   }
 
-  #connect(): Promise<Connected> {
-    const connecting: Promise<Connected> = this.#open().catch((error: unknown) => {
+  #connect(previous?: Connected): Promise<Connected> {
+    const connecting: Promise<Connected> = (previous ? this.#replace(previous) : this.#open()).catch((error: unknown) => {
       if (this.#connection === connecting) this.#connection = undefined;
       // Keep the class of an error in the certificate. On an open connection the same code would only mean that it is lost.
       throw connectErrorClass(error) === "config" ? new NotConnectedError(this.#address.name, "config", error) : error;
     });
     connecting.catch(() => {});
     return connecting;
+  }
+
+  /** Keeps `previous` while the server is at its connection limit: another client would take its slot, and the checks would stop. */
+  async #replace(previous: Connected): Promise<Connected> {
+    let next: Connected | undefined;
+    try {
+      next = await this.#open();
+    } catch (error) {
+      if (errorClass(error) !== "overload") throw error;
+      next = { ...previous, sinceMs: this.#clock.monotonic(), defaults: undefined };
+    } finally {
+      if (next?.client !== previous.client) previous.client.end().catch(() => {});
+    }
+    return next;
   }
 
   async #open(): Promise<Connected> {

@@ -26,7 +26,9 @@ function scene({
   size = 2,
   opens = () => Promise.resolve(),
   onCreate = () => {},
+  failsFast = false,
 }: {
+  failsFast?: boolean;
   size?: number;
   opens?: () => Promise<void>;
   onCreate?: () => void;
@@ -35,7 +37,7 @@ function scene({
   const clients: FakeClient[] = [];
   const idleErrors: Error[] = [];
   const pool = new ConnectionPool(
-    { size, waitMs: 2000, queueTimeoutMs: 2000, idleTimeoutMs: 10_000, maxLifetimeMs: 60_000 },
+    { size, waitMs: 2000, queueTimeoutMs: 2000, idleTimeoutMs: 10_000, maxLifetimeMs: 60_000, failsFast },
     {
       clock,
       create: () => {
@@ -238,4 +240,62 @@ test("a pool is exhausted if its users are the reason for a wait, even while it 
   await expect.poll(() => pool.idle).toBe(1);
   expect(pool.exhausted).toBe(false);
   for (const one of [first, second]) pool.give(one as PooledConnection);
+});
+
+const tooMany = Object.assign(new Error("too many connections for role"), { code: "53300", severity: "FATAL" });
+
+/** A pool of ten at a server that grants `server.slots` connects. */
+function limitedScene(slots: number, error: Error = tooMany, failsFast = false) {
+  const server = { slots };
+  const opens = async () => {
+    if (server.slots === 0) throw error;
+    server.slots--;
+  };
+  return { server, ...scene({ size: 10, opens, failsFast }) };
+}
+
+test.each([tooMany, new Error("password authentication failed")])(
+  "callers queue behind working connections after $message, with few connects, and the pool grows again later",
+  async (error) => {
+    const { server, clock, clients, pool, lend } = limitedScene(2, error);
+    const [first] = [await lend(), await lend()];
+    const waits = Array.from({ length: 8 }, lend);
+    await clock.advance(1000);
+    expect(pool.waiting).toBe(8);
+    // One for each caller at first, then one after 50, 150, 350 and 750 ms.
+    expect(clients).toHaveLength(2 + 8 + 4);
+    pool.give(first);
+    expect(await waits[0]).toBe(first);
+    server.slots = 100;
+    await clock.advance(900);
+    expect(await Promise.all(waits)).toHaveLength(8);
+    expect(pool.total).toBe(9);
+  },
+);
+
+test("a pool without a connection retries a full server until the time limit, and then reports the server's error", async () => {
+  const { server, clock, pool, lend } = limitedScene(0);
+  const early = lend().catch((error: unknown) => error);
+  await clock.advance(2000);
+  expect(await early).toBe(tooMany);
+  const late = lend();
+  server.slots = 1;
+  await clock.advance(1000);
+  pool.give(await late);
+  await pool.end();
+  expect(clock.pending).toBe(0);
+});
+
+test("callers that can use another server do not wait for one that grants no connection, and do not each connect", async () => {
+  const { clients, pool, lend } = limitedScene(0, tooMany, true);
+  for (let i = 0; i < 5; i++) await expect(lend()).rejects.toBe(tooMany);
+  expect([clients.length, pool.shutOut]).toEqual([1, true]);
+});
+
+test("end() refuses the callers that wait for a full server", async () => {
+  const { clock, pool, lend } = limitedScene(0);
+  const waiting = lend().catch((error: unknown) => error);
+  await clock.advance(10);
+  await pool.end();
+  expect(await waiting).toBe(tooMany);
 });

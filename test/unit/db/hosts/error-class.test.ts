@@ -17,6 +17,8 @@ test.each([
   [{ code: "57P05", severity: "FATAL" }, "lost"],
   [{ code: "57P03", severity: "FATAL" }, "connect_failed"],
   [{ code: "53300", severity: "FATAL" }, "overload"],
+  [{ code: "08P01", severity: "FATAL", message: "no more connections allowed (max_client_conn)" }, "overload"],
+  [{ code: "08P01", severity: "FATAL", message: "client connections exceeded (max_db_client_connections)" }, "overload"],
   [{ code: "08000" }, "lost"],
   [{ code: "08003" }, "lost"],
   [{ code: "08006" }, "lost"],
