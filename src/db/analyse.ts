@@ -1,5 +1,5 @@
 import { CodedError } from "../base/index.ts";
-import type { Analysis, Begun } from "./analysis/analysis.ts";
+import type { Analysis, Begun, Modes } from "./analysis/analysis.ts";
 import { addEffects, addQuery, dataStatements } from "./analysis/expressions.ts";
 import { Findings } from "./analysis/findings.ts";
 import { parseStatements, type SyntaxNode } from "./parser.ts";
@@ -91,6 +91,7 @@ function finish(findings: Findings, statementCount: number, onlySettings = false
     resets: statementCount === 1 ? findings.resets : undefined,
     listens: findings.listens,
     begins: statementCount === 1 ? findings.begins : undefined,
+    modes: statementCount === 1 ? findings.modes : undefined,
     opens: findings.opens,
     ends: findings.ends && statementCount === 1,
   };
@@ -193,6 +194,8 @@ const modeSetting = /^(transaction( snapshot)?|session characteristics|(default_
 function addSet(body: SyntaxNode, findings: Findings): void {
   const name = String(body["name"] ?? "").toLowerCase();
   if (modeSetting.test(name) || body["kind"] === "VAR_RESET_ALL") findings.changesMode = true;
+  if (name === "transaction") findings.modes = modesOf(body["args"]);
+  if (name === "transaction_read_only" && body["is_local"] && isOn(body["args"])) findings.modes = { readOnly: true, isolationLevel: undefined };
   if (name.startsWith("transaction") && !name.includes("_")) {
     findings.controlsTransaction = true;
     findings.add("transaction", "SET TRANSACTION");
@@ -210,20 +213,29 @@ function addTransaction(body: SyntaxNode, findings: Findings): void {
     findings.opens = kind === "BEGIN" || kind === "START";
     findings.ends = ["COMMIT", "ROLLBACK"].includes(kind) && !body["chain"];
   }
-  if (kind === "BEGIN" || kind === "START") findings.begins = modesOf(body);
+  if (kind === "BEGIN" || kind === "START") {
+    findings.modes = modesOf(body["options"]);
+    findings.begins = begunWith(findings.modes);
+  }
   // Two-phase commit has effects beyond the session.
   findings.add(kind.includes("PREPARE") ? "write" : "transaction", kind.replaceAll("_", " "));
 }
 
-function modesOf(body: SyntaxNode): Begun {
-  const options = (body["options"] ?? []) as { DefElem?: { defname?: string; arg?: { A_Const?: ModeValue } } }[];
+function modesOf(list: unknown): Modes {
+  const options = (list ?? []) as { DefElem?: { defname?: string; arg?: { A_Const?: ModeValue } } }[];
   const modeOf = (name: string) => options.findLast(({ DefElem }) => DefElem?.defname === name)?.DefElem?.arg?.A_Const;
-  const level = modeOf("transaction_isolation")?.sval?.sval;
-  return {
-    readOnly: modeOf("transaction_read_only")?.ival?.ival === 1,
-    // The server treats "read uncommitted" as "read committed".
-    ...(level === "serializable" || level === "repeatable read" ? { isolationLevel: level } : {}),
-  };
+  const access = modeOf("transaction_read_only");
+  return { readOnly: access && access.ival?.ival === 1, isolationLevel: modeOf("transaction_isolation")?.sval?.sval };
+}
+
+function begunWith({ readOnly = false, isolationLevel: level }: Modes): Begun {
+  // The server treats "read uncommitted" as "read committed".
+  return { readOnly, ...(level === "serializable" || level === "repeatable read" ? { isolationLevel: level } : {}) };
+}
+
+function isOn(args: unknown): boolean {
+  const [{ A_Const: value } = {}] = (args ?? []) as { A_Const?: ModeValue }[];
+  return value?.ival?.ival === 1 || /^(on|true|yes|1)$/i.test(value?.sval?.sval ?? "");
 }
 
 interface ModeValue {

@@ -132,6 +132,17 @@ export class Router {
   /** Whether a read of this frame may run on a replica that a client cannot leave. */
   async mayRead(frame: Frame, replica: ReplicaState | undefined): Promise<boolean> {
     await this.#prepare(frame);
+    return this.#serves(frame, replica);
+  }
+
+  /** Whether any of `replicas` may serve a read of this frame now. */
+  async hasReplica(frame: Frame, replicas: () => readonly ReplicaState[]): Promise<boolean> {
+    if (replicas().length === 0) return false;
+    await this.#prepare(frame);
+    return replicas().some((replica) => this.#serves(frame, replica));
+  }
+
+  #serves(frame: Frame, replica: ReplicaState | undefined): boolean {
     if (!replica?.usable || !this.#route(frame).replica) return false;
     return !Frames.followsWrites(frame) || this.#deps.sticking.serves(frame.session, replica);
   }

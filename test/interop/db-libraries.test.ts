@@ -104,6 +104,24 @@ describe.skipIf(missing !== undefined)("on the load balancer's pool", () => {
     expect(await (await ormLoads())[name](asPool(lb, { readYourWrites: false }))).toBe(1);
   });
 
+  test("sequelize runs transactions that only read on the replica, and finishes one that then writes", async () => {
+    const { transactions } = await import(pathToFileURL(join(folder, "sequelize.mjs")).href);
+    const url = await database("sequelize-read-only");
+    await using lb = await createLoadBalancer({ ...patientDatabase, primary: url(cluster.primary), replicas: [url(replica)] });
+    await lb.query(visitsTable);
+    await Promise.all([cluster.caughtUp(), allUsable(lb)]);
+    const [primary, standby] = [cluster.primary.port, replica.port];
+    expect(await transactions(asPool(lb, { readYourWrites: false }), lb, url(cluster.primary))).toEqual({
+      declaredLater: standby,
+      inBlock: standby,
+      inFallback: standby,
+      refusingWrites: standby,
+      serializable: primary,
+      thenWriting: [standby, primary],
+    });
+    expect((await lb.usePrimary(() => lb.query("SELECT FROM visits"))).rowCount).toBe(1);
+  });
+
   test("kysely cancels a running write", async () => {
     const { abortInKysely } = await import(pathToFileURL(join(folder, "abort.js")).href);
     const url = await database("kysely-cancel");

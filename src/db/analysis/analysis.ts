@@ -9,6 +9,12 @@ export interface Begun {
   readonly isolationLevel?: IsolationLevel;
 }
 
+/** The modes that a BEGIN or SET TRANSACTION names. */
+export interface Modes {
+  readonly readOnly: boolean | undefined;
+  readonly isolationLevel: string | undefined;
+}
+
 /** What is known about an SQL text without running it. */
 export interface Analysis {
   readonly kind: StatementKind;
@@ -32,6 +38,8 @@ export interface Analysis {
   readonly controlsTransaction: boolean;
   /** The text only begins a transaction, with these modes. */
   readonly begins: Begun | undefined;
+  /** The text only begins a transaction or sets its modes. */
+  readonly modes?: Modes | undefined;
   /** After the text, the connection is in a transaction that the text has begun. */
   readonly opens: boolean;
   /** The text only ends a transaction. */

@@ -1,4 +1,4 @@
-import type { Begun, StatementKind } from "./analysis.ts";
+import type { Begun, Modes, StatementKind } from "./analysis.ts";
 
 // If a text has several kinds, the last of them in this list counts.
 const rank: readonly StatementKind[] = ["empty", "read", "transaction", "session", "ambiguous", "write"];
@@ -16,6 +16,7 @@ export class Findings {
   controlsTransaction = false;
   listens = false;
   begins: Begun | undefined;
+  modes: Modes | undefined;
   opens = false;
   ends = false;
   recalls = false;

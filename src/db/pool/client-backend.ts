@@ -7,7 +7,7 @@ import type { HostList } from "../hosts/host-list.ts";
 import type { QueryObject, QueryResult, StatementObserver, Values } from "../hosts/query.ts";
 import type { Router } from "../router.ts";
 import type { RunningCalls } from "../running-calls.ts";
-import type { Frame, Frames } from "../session.ts";
+import { type Frame, Frames } from "../session.ts";
 import { type TransactionHost, writeRefused } from "../transaction.ts";
 import { HeldConnection } from "./held-connection.ts";
 import type { Pins } from "./pins.ts";
@@ -31,6 +31,15 @@ export interface ClientBackendDeps {
   readonly pins: Pins;
   /** Runs one statement on any suitable server. */
   readonly query: <R>(frame: Frame, query: string | QueryObject, values?: Values, observer?: StatementObserver) => Promise<QueryResult<R>>;
+}
+
+/** Where a connection is wanted, if the text alone does not decide. */
+export interface HoldOptions {
+  readonly onPrimary?: boolean;
+  /** The transaction is routed as a read-only one, whatever its BEGIN says. */
+  readonly readOnly?: boolean;
+  /** The replica must have the session's writes, even in a block whose reads need not. */
+  readonly followsWrites?: boolean;
 }
 
 /** What the clients of a pool use of a load balancer. */
@@ -59,6 +68,13 @@ export class ClientBackend {
   /** Whether the surrounding block refuses writes. */
   get refusesWrites(): boolean {
     return this.#deps.frames.current.onWrite === "throw";
+  }
+
+  /** Where the surrounding block wants a transaction that is not declared read-only. Undefined if it does not say. */
+  get preferredRole(): "primary" | "replica" | undefined {
+    const frame = this.#deps.frames.current;
+    if (frame.reads === "primary") return "primary";
+    return frame.reads === "replicas" || Frames.ambiguousToReplica(frame) ? "replica" : undefined;
   }
 
   /** Numbers of connections to all servers, and of callers that wait for one. */
@@ -98,16 +114,21 @@ export class ClientBackend {
     return this.#deps.router.mayRead(this.#frame(), replica);
   }
 
+  /** Whether a read-only transaction would get a replica now. */
+  hasReplica(options: HoldOptions): Promise<boolean> {
+    return this.#deps.router.hasReplica(this.#frameFor(options), () => this.#deps.hosts.snapshot.replicas);
+  }
+
   /**
    * Takes the connection for a text that begins a transaction or needs a connection of its own, without running it. A
    * read-only transaction, or a single read, gets a replica if one serves it, unless `onPrimary` is set. Release the connection
    * once.
    */
-  async hold(analysis: Analysis, text: string, onPrimary = false): Promise<HeldConnection> {
+  async hold(analysis: Analysis, text: string, options: HoldOptions = {}): Promise<HeldConnection> {
     const { calls, classifier, clock, frames, router, signal } = this.#deps;
-    // A connection that is kept cannot move to the primary when a replica refuses one of its statements.
-    const frame: Frame = { ...this.#frame(), ambiguousToReplicas: false, ...(onPrimary && { reads: "primary" }) };
-    const plan = analysis.begins ?? { readOnly: analysis.kind === "read" && analysis.pinnedBy === undefined };
+    const frame = this.#frameFor(options);
+    const declared = analysis.begins ?? { readOnly: analysis.kind === "read" && analysis.pinnedBy === undefined };
+    const plan = options.readOnly ? { ...declared, readOnly: true } : declared;
     // The client runs an unknown function in a read-only transaction.
     const isGuarded = analysis.kind === "read" || (analysis.needsReset === true && !analysis.leavesState && analysis.kind === "ambiguous");
     if (frame.onWrite === "throw" && !plan.readOnly && !isGuarded) throw writeRefused(analysis.reasons);
@@ -137,6 +158,13 @@ export class ClientBackend {
       calls.finish();
       throw error;
     }
+  }
+
+  #frameFor({ onPrimary, followsWrites }: HoldOptions): Frame {
+    const frame = this.#frame();
+    const reads = onPrimary ? "primary" : followsWrites && frame.reads === "replicas" ? "default" : frame.reads;
+    // The router cannot move a connection that is kept to the primary when a replica refuses one of its statements.
+    return { ...frame, ambiguousToReplicas: false, reads };
   }
 
   #frame(): Frame {

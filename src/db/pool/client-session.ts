@@ -4,9 +4,10 @@ import { errorClass, isMissingObject, isStandbyLimit } from "../hosts/error-clas
 import type { QueryResult, SqlQuery } from "../hosts/query.ts";
 import { queryObject } from "../query-arguments.ts";
 import { needsPrimary, writeRefused } from "../transaction.ts";
-import type { ClientBackend } from "./client-backend.ts";
+import type { ClientBackend, HoldOptions } from "./client-backend.ts";
 import { ClientProcess, hasServerId } from "./client-process.ts";
 import type { HeldConnection } from "./held-connection.ts";
+import { isPlainBegin, PlainTransaction, type Step } from "./plain-transaction.ts";
 import type { Submittable } from "./submittable.ts";
 
 const forwarded = ["notification", "notice", "error", "end"] as const;
@@ -20,11 +21,6 @@ const lockedSequences = `SELECT FROM pg_catalog.pg_locks JOIN pg_catalog.pg_clas
 
 /** The commands that may precede a transaction's first result. */
 const silentCommands: ReadonlySet<string> = new Set(["BEGIN", "START", "SET", "SAVEPOINT", "RELEASE"]);
-
-interface Step {
-  readonly query: SqlQuery;
-  readonly analysis: Analysis;
-}
 
 /**
  * Makes the statements of one client behave as on one connection. The client changes connections only while nothing that it ran can have
@@ -45,6 +41,8 @@ export class ClientSession {
   #advancedSequence = false;
   /** The statements of a transaction on a replica, until one of them returns a result. They can be repeated on the primary. */
   #prologue: Step[] | undefined;
+  /** The open transaction, if its BEGIN has named no access mode. */
+  #plain: PlainTransaction | undefined;
 
   constructor(backend: ClientBackend, emit: (event: (typeof forwarded)[number], ...args: unknown[]) => void) {
     this.#backend = backend;
@@ -67,7 +65,11 @@ export class ClientSession {
     if (!this.#held && !needsConnection(analysis)) return await this.#backend.query(queryObject(query), undefined, this.#process);
     const wasPinned = this.#pin !== undefined;
     try {
-      const result = await this.#onHeld({ query, analysis }, await this.#connectionFor(analysis, query.text));
+      const step = { query, analysis };
+      if (isPlainBegin(analysis) && this.#held?.role !== "replica" && !this.#held?.inTransaction) return await this.#beginPlain(step);
+      await this.#plain?.prepare(analysis, { isCursor: false });
+      const held = await this.#connectionFor(analysis, query.text);
+      const result = await (this.#plain?.run(step, held, () => this.#onHeld(step, held)) ?? this.#onHeld(step, held));
       this.#advancedSequence ||= analysis.advancesSequence === true;
       return result;
     } catch (error) {
@@ -84,6 +86,7 @@ export class ClientSession {
   async submit(query: Submittable, analysis: Analysis, text: string): Promise<void> {
     this.#process.beginStatement();
     try {
+      await this.#plain?.prepare(analysis, { isCursor: true });
       const held = await this.#connectionFor(analysis, text);
       this.#prologue = undefined;
       await held.submit(query, analysis);
@@ -97,6 +100,17 @@ export class ClientSession {
     if (this.#mayHoldLocks && this.#held && !this.#held.inTransaction && !broken) await this.#reportLocks(this.#held);
     this.#process[Symbol.dispose]();
     this.#letGo(broken);
+  }
+
+  #beginPlain(begin: Step): Promise<QueryResult<unknown>> {
+    this.#plain = new PlainTransaction(begin, {
+      backend: this.#backend,
+      held: () => this.#held,
+      isPinned: () => this.#pin !== undefined || this.#isIdentified,
+      reconnect: (options) => this.#reconnect(begin, options),
+      throwIfCancelled: () => this.#process.throwIfCancelled(),
+    });
+    return this.#plain.begin();
   }
 
   async #connectionFor(analysis: Analysis, text: string): Promise<HeldConnection> {
@@ -186,11 +200,16 @@ export class ClientSession {
 
   async #restartOnPrimary(prologue: readonly Step[]): Promise<HeldConnection> {
     const [begin] = prologue as [Step];
-    if (this.#held) await this.#send(this.#held, "ROLLBACK").catch(() => {});
-    this.#letGo(false);
-    const held = await this.#hold(begin.analysis, begin.query.text, true);
+    const held = await this.#reconnect(begin, { onPrimary: true });
     for (const { query, analysis } of prologue) await held.query(query, analysis);
     return held;
+  }
+
+  /** Rolls the open transaction back, if any, and takes another connection for `begin`. */
+  async #reconnect({ analysis, query }: Step, options: HoldOptions): Promise<HeldConnection> {
+    if (this.#held) await this.#send(this.#held, "ROLLBACK").catch(() => {});
+    this.#letGo(false);
+    return await this.#hold(analysis, query.text, options);
   }
 
   /** A client that a read-only transaction has pinned to a replica cannot write, and must not miss writes. */
@@ -209,8 +228,8 @@ export class ClientSession {
     return error;
   }
 
-  async #hold(analysis: Analysis, text: string, onPrimary = false): Promise<HeldConnection> {
-    const held = await this.#backend.hold(analysis, text, onPrimary);
+  async #hold(analysis: Analysis, text: string, options?: HoldOptions): Promise<HeldConnection> {
+    const held = await this.#backend.hold(analysis, text, options);
     this.#held = held;
     this.#forwarders = forwarded.map((event) => {
       const forward = (...args: unknown[]) => this.#emit(event, ...args);
@@ -222,6 +241,7 @@ export class ClientSession {
 
   #afterStatement(): void {
     const held = this.#held;
+    if (!held?.inTransaction) this.#plain = undefined;
     if (held && (this.#pin || this.#isIdentified)) this.#parking ??= this.#backend.clock.timer(parkAfterMs, () => held.park());
     else if (!held?.inTransaction) this.#letGo(false);
   }

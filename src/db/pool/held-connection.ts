@@ -82,6 +82,16 @@ export class HeldConnection implements RunningOn {
     return this.#deps.lease.transactionStatus !== "I";
   }
 
+  /** Whether a statement has failed in the open transaction. */
+  get aborted(): boolean {
+    return this.#deps.lease.transactionStatus === "E";
+  }
+
+  /** The open transaction has become read-only before it ran anything, so its commit is no write. */
+  noteReadOnly(): void {
+    this.#writing = false;
+  }
+
   discard(): void {
     this.#deps.lease.discard();
   }
@@ -161,7 +171,7 @@ export class HeldConnection implements RunningOn {
 
   /** Reports a write that is complete now: the text's own, or that of the transaction which it has ended. */
   #noteAnswer(
-    { kind, begins, changesMode, controlsTransaction }: Analysis,
+    { kind, begins, changesMode, controlsTransaction, modes }: Analysis,
     { alone, succeeded, transactionStatus: status = this.#deps.lease.transactionStatus }: Outcome,
   ): Promise<void> | undefined {
     const { host, onWrite } = this.#deps;
@@ -173,7 +183,7 @@ export class HeldConnection implements RunningOn {
     }
     // SET TRANSACTION may make a read-only transaction writable.
     if ((alone || begins || changesMode) && !begins?.readOnly) this.#writing = host.role === "primary";
-    const chained = controlsTransaction && !begins && status === "T";
+    const chained = controlsTransaction && !modes && status === "T";
     return wrote && chained ? onWrite({ acknowledged: succeeded }) : undefined;
   }
 }

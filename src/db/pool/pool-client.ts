@@ -155,7 +155,7 @@ export class PoolClient extends EventEmitter {
    * Runs `work` after all earlier statements. The caller may have sent those of a transaction without waiting for
    * BEGIN. If that fails, none of them may run alone. `neverBegan`: the text ends a transaction that has not begun.
    */
-  async #inTurn<T>({ opens, ends, controlsTransaction }: Analysis, work: (neverBegan: boolean) => Promise<T>): Promise<T> {
+  async #inTurn<T>({ opens, ends, controlsTransaction, changesMode }: Analysis, work: (neverBegan: boolean) => Promise<T>): Promise<T> {
     return await this.#turn.run(async () => {
       const wasInTransaction = this.#session.held?.inTransaction === true;
       const cause = this.#notBegun;
@@ -167,8 +167,8 @@ export class PoolClient extends EventEmitter {
         return await work(cause !== undefined && ends);
       } catch (error) {
         // Where writes are refused, none of the statements can do harm.
-        // A read-only transaction also ends if it cannot restart on the primary.
-        const isOutside = (opens || (wasInTransaction && !controlsTransaction)) && !this.#session.held;
+        // A transaction also ends if it cannot restart on another server.
+        const isOutside = (opens || (wasInTransaction && (!controlsTransaction || changesMode))) && !this.#session.held;
         if (isOutside && !CodedError.is(error, "write_inside_read_only_transaction")) this.#notBegun = error;
         throw error;
       }

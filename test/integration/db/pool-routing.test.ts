@@ -83,7 +83,7 @@ describe("a client of the pool runs", () => {
   test("nothing that may write inside a block that refuses writes", async () => {
     await lb.useReplicasForReadQueries({ onWrite: "throw" }, async () => {
       const client = await pool.connect();
-      for (const text of ["BEGIN", "INSERT INTO t VALUES (9)", "SELECT pg_advisory_lock(9)"]) {
+      for (const text of ["BEGIN READ WRITE", "INSERT INTO t VALUES (9)", "SELECT pg_advisory_lock(9)"]) {
         await expect(client.query(text)).rejects.toMatchObject({ code: "write_inside_read_only_transaction" });
       }
       await client.query("BEGIN READ ONLY");
@@ -127,5 +127,118 @@ describe("reads outside of sessions", () => {
       expect(await portOf(loose)).toBe(replica.port);
       expect(await portOf(pool)).toBe(cluster.primary.port);
     });
+  });
+});
+
+describe("a transaction whose BEGIN names no access mode", () => {
+  /** Runs the texts with one client. Returns the server of each `where`, and the code of each error. */
+  async function run(...texts: string[]): Promise<unknown[]> {
+    const client = await pool.connect();
+    const seen: unknown[] = [];
+    for (const text of texts) {
+      const result = await client.query(text).catch((error: { code: string }) => void seen.push(error.code));
+      const [row] = result?.rows ?? [];
+      if (text === where && row) seen.push(row.port === replica.port ? "replica" : "primary");
+      else if (row) seen.push(...Object.values(row));
+    }
+    client.release();
+    return seen;
+  }
+  const readOnly = "SET TRANSACTION READ ONLY";
+  const level = (name: string) => `SET TRANSACTION ISOLATION LEVEL ${name}`;
+  const insert = (id: number) => `INSERT INTO t VALUES (${id})`;
+  const count = (id: number) => `SELECT count(*)::int FROM t WHERE id = ${id}`;
+  const refused = "write_inside_read_only_transaction";
+
+  test.each<[string[], unknown[]]>([
+    [[readOnly, where], ["replica"]],
+    [["SET LOCAL transaction_read_only = on", where], ["replica"]],
+    [
+      [level("REPEATABLE READ"), "SET LOCAL work_mem = '5MB'", readOnly, where, "SHOW transaction_isolation", "SHOW work_mem"],
+      ["replica", "repeatable read", "5MB"],
+    ],
+    [[level("SERIALIZABLE"), readOnly, where], ["primary"]],
+    [[readOnly, level("SERIALIZABLE"), where], ["primary"]],
+    [[readOnly, "SET TRANSACTION READ WRITE", insert(20), where], ["primary"]],
+    [
+      [insert(20), readOnly, count(20), where],
+      [1, "primary"],
+    ],
+    [["SAVEPOINT a", readOnly, "ROLLBACK TO a", insert(20), where], ["primary"]],
+    [
+      [readOnly, where, insert(20), where],
+      ["replica", "25006", "25P02"],
+    ],
+    [
+      [readOnly, where, "SELECT pg_backend_pid() > 0", where],
+      ["replica", true, "primary"],
+    ],
+    [
+      [readOnly, "SELECT 1 / 0", "SET work_mem = '5MB'", "ROLLBACK", "BEGIN", insert(20)],
+      ["22012", "25P02"],
+    ],
+    [["SET work_mem = '5MB'", readOnly, where], ["primary"]],
+  ])("with %j shows %j", async (texts, expected) => {
+    expect(await run("START TRANSACTION", ...texts, "ROLLBACK")).toEqual(expected);
+  });
+
+  test.each(["useReplicasForReadQueries", "fallbackToReplicasForAmbiguousQueries"] as const)(
+    "reads from a replica in %s, until it writes",
+    async (block) => {
+      const id = block.length;
+      const inBlock = (...texts: string[]) => lb[block](() => run(...texts));
+      expect(await inBlock("BEGIN", level("REPEATABLE READ"), where, "COMMIT")).toEqual(["primary"]);
+      expect(await inBlock("BEGIN READ WRITE", where, "COMMIT")).toEqual(["primary"]);
+      await cluster.caughtUp();
+      await until("reads use the replica", async () => (await portOf(pool)) === replica.port);
+      await replayPaused(cluster, [replica], async () => {
+        const steps = ["SET LOCAL work_mem = '5MB'", where, "SAVEPOINT a", insert(id), "ROLLBACK TO a", insert(id), "SHOW work_mem", where];
+        expect(await inBlock("BEGIN", ...steps, "COMMIT")).toEqual(["replica", "5MB", "primary"]);
+        expect(await inBlock("BEGIN", count(id), where, "COMMIT")).toEqual([1, "primary"]);
+      });
+    },
+  );
+
+  test("is read-only in a block that refuses writes, on any server", async () => {
+    const steps = [
+      "BEGIN",
+      level("REPEATABLE READ"),
+      "SET TRANSACTION READ WRITE",
+      where,
+      insert(21),
+      "SHOW transaction_read_only",
+      "COMMIT",
+    ];
+    await lb.useReplicasForReadQueries({ onWrite: "throw" }, async () => {
+      expect(await run(...steps)).toEqual([refused, "replica", refused, "on"]);
+      expect(await run(...steps.with(1, level("SERIALIZABLE")))).toEqual([refused, "primary", refused, "on"]);
+    });
+  });
+
+  test("stays on the primary after a write that the replica lacks, and does not count as a write itself", async () => {
+    await lb.session({}, async () => {
+      expect(await lb.usePrimary(() => run("BEGIN", readOnly, where, "COMMIT"))).toEqual(["primary"]);
+      expect(await run("BEGIN", readOnly, where, "COMMIT")).toEqual(["replica"]);
+    });
+    await replayPaused(cluster, [replica], async () => {
+      expect(await run(insert(22), "BEGIN", readOnly, count(22), where, "COMMIT")).toEqual([1, "primary"]);
+    });
+  });
+});
+
+describe("a server's connection limit", () => {
+  test("makes callers queue on the primary and on a replica, and takes neither out of use", async () => {
+    await cluster.sql(cluster.primary, "CREATE ROLE few LOGIN CONNECTION LIMIT 4; GRANT ALL ON t TO few");
+    await cluster.caughtUp();
+    const asFew = ({ url }: PostgresServer) => url.replace("//postgres@", "//few@");
+    await using limited = await createLoadBalancer({ ...patientDatabase, primary: asFew(cluster.primary), replicas: [asFew(replica)] });
+    await allUsable(limited);
+    const burst = <T>(call: () => Promise<T>) => Promise.all(Array.from({ length: 30 }, call));
+    const reads = await burst(() => limited.query("SELECT inet_server_port() AS port, current_user, pg_sleep(0.02)", [], { hint: "read" }));
+    expect(reads.map(({ rows }) => rows[0])).toMatchObject(Array(30).fill({ port: replica.port, current_user: "few" }));
+    const write = () => limited.query("INSERT INTO t SELECT 23 FROM pg_sleep(0.02)");
+    await Promise.all([burst(write), burst(() => limited.transaction(write))]);
+    expect(await cluster.sql(cluster.primary, "SELECT FROM t WHERE id = 23")).toHaveLength(60);
+    expect(limited.status.map(({ usable }) => usable)).toEqual([true, true]);
   });
 });
