@@ -12,3 +12,4 @@ export {
 } from "./member-view.ts";
 export { explainOwners, ownersOf, ringKey } from "./owners-of.ts";
 export { ReadSpread } from "./read-spread.ts";
+export { headerNumber, requestedPlacement } from "./routing-headers.ts";

@@ -1,7 +1,8 @@
-import { CodedError, grpcUrl, type Placement } from "../../base/index.ts";
+import { grpcUrl, type Placement } from "../../base/index.ts";
 import type { Metrics } from "../../observability/index.ts";
 import {
-  callPlacement,
+  headerNumber,
+  requestedPlacement,
   type Decision,
   decide,
   type MemberInfo,
@@ -32,14 +33,11 @@ export function redirect(options: RoutingOptions, deps: RedirectDeps): Router {
   return ({ route: { kind } }) => {
     return async (call, repository) => {
       const aware = metadataText(call.metadata, "gitaly-redirect") === "follow";
-      const hops = metadataNumber(call, "gitaly-redirect-hops", 0) ?? 0;
-      const replicas = metadataNumber(call, "gitaly-replicas", 1);
-      const knownOwners = metadataNumber(call, "gitaly-known-owners", 1);
+      const hops = headerNumber(call.metadata, "metadata", "gitaly-redirect-hops", 0) ?? 0;
+      const knownOwners = headerNumber(call.metadata, "metadata", "gitaly-known-owners", 1);
       const view = deps.view();
-      const callerZone = metadataText(call.metadata, "gitaly-zone");
-      // A zone without nodes says nothing about where to serve the call.
-      const zone = callerZone !== undefined && view.ring.zones.has(callerZone) ? callerZone : undefined;
-      const placement = callPlacement(deps.placementOf(repository.relativePath), { kind, replicas, zone });
+      const request = { headers: call.metadata, term: "metadata", kind } as const;
+      const { placement, zone } = requestedPlacement(request, deps.placementOf(repository.relativePath), view);
       const decision = reachable(decide(view, repository, { kind, aware, hops, placement, zone, knownOwners }, options, deps.spread));
       decisions.add(1, { decision: decision.kind });
       if (decision.kind === "redirect" || decision.kind === "refuse") throw statusFor(decision, view);
@@ -69,12 +67,4 @@ function statusFor(decision: Exclude<Decision, { kind: "local" }>, view: MemberV
   if (decision.kind === "redirect") return new RedirectStatus("another node owns the repository", redirectError);
   const names = owners.slice(0, 4).map(({ node, address }) => `${node} (${address})`);
   return new RedirectStatus(`this node does not own the repository; ask ${names.join(" or ")}`, redirectError);
-}
-
-function metadataNumber(call: ServerCall, key: string, min: number): number | undefined {
-  const text = metadataText(call.metadata, key);
-  if (text === undefined) return undefined;
-  const value = /^\d{1,4}$/.test(text) ? Number(text) : -1;
-  if (value < min) throw new CodedError("invalid_argument", `metadata ${key} is not a number from ${min}`, { value: text.slice(0, 40) });
-  return value;
 }

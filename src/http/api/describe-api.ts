@@ -13,6 +13,23 @@ const pathParameterDocs: Readonly<Record<string, readonly [meaning: string, exam
   name: ["The name, without `refs/heads/` or `refs/tags/`. Slashes may be written as `%2F`.", "fix/typo"],
 };
 
+/** The headers that every operation takes. */
+const routingParameters = {
+  GitalyZone: {
+    name: "Gitaly-Zone",
+    in: "header",
+    description: "The preferred zone for a read. A zone without nodes is ignored.",
+    schema: { type: "string" },
+  },
+  GitalyReplicas: {
+    name: "Gitaly-Replicas",
+    in: "header",
+    description: "Overrides the repository's number of owners for this request.",
+    schema: { type: "integer", minimum: 1, maximum: 9999 },
+  },
+};
+const routingReferences = Object.keys(routingParameters).map((name) => ({ $ref: `#/components/parameters/${name}` }));
+
 const errorSchema = z
   .object({
     error: z.looseObject({
@@ -55,7 +72,7 @@ function describeOperations(): Json {
       paths[address] = { ...paths[address], [operation.method.toLowerCase()]: described };
     }
   }
-  return { paths, components: { schemas, securitySchemes: { password: { type: "http", scheme: "basic" } } } };
+  return { paths, components: { schemas, parameters: routingParameters, securitySchemes: { password: { type: "http", scheme: "basic" } } } };
 }
 
 function pathsOf({ pathTemplate, pathIsOptional }: Operation): readonly string[] {
@@ -75,7 +92,7 @@ function describe(operation: Operation, address: string, errorResponse: Json, co
     operationId: isShort ? `${id}OfRoot` : id,
     summary,
     ...(description !== undefined && { description }),
-    parameters: [...pathParameters(address), ...(query ? queryParameters(query) : [])],
+    parameters: [...pathParameters(address), ...(query ? queryParameters(query) : []), ...routingReferences],
     ...(body && { requestBody: { required: true, content: jsonContent(body, components) } }),
     responses: { ...Object.fromEntries(responses), default: errorResponse },
   };

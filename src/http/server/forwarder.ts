@@ -1,9 +1,10 @@
 import type { RepositoryName } from "../../base/index.ts";
 import type { Operation } from "../../policy/auth/index.ts";
+import { requestedPlacement } from "../../routing/index.ts";
 import { clientUrlHeader } from "./client.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
-import { type Owner, remoteOwners } from "./owner-urls.ts";
+import { type Owner, type RoutingRequest, remoteOwners } from "./owner-urls.ts";
 import type { Relay, RelayedRequest } from "./relay.ts";
 import { ownerUrl } from "./repository-url.ts";
 import { sendText } from "./send-response.ts";
@@ -17,6 +18,8 @@ export interface RoutedOperation extends Operation {
   /** Whether another node has sent the request here. */
   readonly redirected: boolean;
 }
+
+type Placed = Pick<RoutingRequest, "placement" | "zone">;
 
 /** Routes requests to a repository's owners, by redirect or relay. */
 export class Forwarder {
@@ -38,7 +41,7 @@ export class Forwarder {
    */
   async forward(operation: RoutedOperation, tail: string, exchange: Exchange, followsRedirects: boolean): Promise<boolean> {
     const mayRedirect = followsRedirects && this.#mayRedirect(exchange);
-    const owners = this.#owners(operation, mayRedirect);
+    const owners = this.#owners(operation, this.#placement(operation, exchange), mayRedirect);
     const [owner] = mayRedirect ? owners : [];
     if (!owner) return await this.#relayToOwners(owners, operation, tail, exchange);
     this.#exchanges.metrics.redirects.add();
@@ -52,6 +55,8 @@ export class Forwarder {
    * client's credentials, because only the body says what access an LFS request needs. False if this node has to serve the request.
    */
   async relayIfWithdrawn(operation: RoutedOperation, tail: string, exchange: Exchange): Promise<boolean> {
+    // First, so that every node rejects the same routing headers.
+    const placed = this.#placement(operation, exchange);
     const { self, members } = this.#deps.view();
     if (!members.some(({ name, status, weight }) => name === self && status === "ready" && weight === 0)) return false;
     const { authorization } = exchange.request.headers;
@@ -59,7 +64,7 @@ export class Forwarder {
     // Only a proxy's client must stay on its URL. Any other gets the owner's, and sends its transfers there.
     const signed = exchange.client.isBehindTrustedProxy ? this.#relayHeaders(operation, exchange) : undefined;
     const relayed = { path: operation.repository.relativePath, tail, headers: { ...headers, ...signed } };
-    return await this.#relay.forward(relayed, this.#owners(operation, false), exchange);
+    return await this.#relay.forward(relayed, this.#owners(operation, placed, false), exchange);
   }
 
   /** Git forgets a redirect that follows a 401, and a proxy's clients must stay on its URL. */
@@ -69,13 +74,18 @@ export class Forwarder {
     return String(headers["gitaly-redirect"]).toLowerCase() !== "never";
   }
 
+  /** The headers choose only the node, never the content, so no response needs `Vary`. Errors: `invalid_argument`. */
+  #placement({ access: kind, repository }: RoutedOperation, { request: { headers } }: Exchange): Placed {
+    const { view, placementOf } = this.#deps;
+    return requestedPlacement({ headers, term: "header", kind }, placementOf(repository.relativePath), view());
+  }
+
   /**
    * The nodes that should serve the request instead of this one. Relaying costs as much bandwidth as serving, so an owner does not relay.
    */
-  #owners({ access: kind, repository, redirected }: RoutedOperation, mayMove: boolean): readonly Owner[] {
-    const { view, placementOf, spread } = this.#deps;
-    const request = { name: repository, redirected, kind, placement: placementOf(repository.relativePath), mayMove };
-    return remoteOwners(view(), request, spread);
+  #owners({ access: kind, repository, redirected }: RoutedOperation, placed: Placed, mayMove: boolean): readonly Owner[] {
+    const { view, spread } = this.#deps;
+    return remoteOwners(view(), { name: repository, redirected, kind, ...placed, mayMove }, spread);
   }
 
   async #relayToOwners(owners: readonly Owner[], operation: RoutedOperation, tail: string, exchange: Exchange): Promise<boolean> {

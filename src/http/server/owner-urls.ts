@@ -8,6 +8,8 @@ export interface RoutingRequest {
   readonly redirected: boolean;
   readonly kind: "read" | "write";
   readonly placement: Placement;
+  /** The client's zone. Default: this node's. */
+  readonly zone?: string | undefined;
   /** Whether an owner may redirect the request to another one, to spread the reads of a hot repository. */
   readonly mayMove: boolean;
 }
@@ -20,9 +22,9 @@ export interface Owner {
 
 /** The nodes that should serve a request instead of this one, in order of preference. Empty if this node serves it. */
 export function remoteOwners(view: MemberView, request: RoutingRequest, spread?: ReadSpread): readonly Owner[] {
-  const { name, redirected, kind, placement, mayMove } = request;
+  const { name, redirected, kind, placement, zone, mayMove } = request;
   if (redirected) return [];
-  const intent = { kind, placement, aware: true, hops: 0, knownOwners: mayMove ? undefined : Number.POSITIVE_INFINITY };
+  const intent = { kind, placement, zone, aware: true, hops: 0, knownOwners: mayMove ? undefined : Number.POSITIVE_INFINITY };
   const decision = decide(view, name, intent, { unawareClients: "serve" }, spread);
   if (decision.kind !== "redirect") return [];
   return decision.owners.flatMap((owner) => {

@@ -9,6 +9,7 @@ import type { GatewayDeps } from "../../../src/http/server/index.ts";
 import type { LfsService, NodeLinks } from "../../../src/lfs/index.ts";
 import { type ClientTls, NodeTls } from "../../../src/network/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
+import { Ring } from "../../../src/ring/index.ts";
 import type { MemberView } from "../../../src/routing/index.ts";
 import { deferred } from "../../support/base/deferred.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
@@ -307,4 +308,13 @@ test("a client that claims to be a relaying node does not choose the target of a
   await using node = await owner();
   const headers = { "Gitaly-Relay": "forged", "Gitaly-Client-Url": "https://other.example" };
   expect((await ask(node.port, `/${refs}`, { headers })).headers.location).toBeUndefined();
+});
+
+test("a request is relayed to the owner in the zone that it names", async () => {
+  await using first = await owner();
+  await using second = await owner();
+  const members = [memberInfo("first", { httpUrl: first.url, zone: "a" }), memberInfo("second", { httpUrl: second.url, zone: "b" })];
+  await using near = await entry([], { view: () => ({ self: "entry", members, ring: new Ring(members) }) });
+  for (const zone of ["a", "b", "b"]) await ask(near.port, refs, { headers: { authorization, "Gitaly-Zone": zone } });
+  expect([first, second, near].map(({ smartHttp }) => smartHttp.calls.length)).toEqual([1, 2, 0]);
 });
