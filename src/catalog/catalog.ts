@@ -1,6 +1,7 @@
 import type { ByteString, Placement } from "../base/index.ts";
 import type { TokenStickingStore } from "../db/index.ts";
 import type { HotRepository } from "./placement-rows.ts";
+import type { PlacementChanges } from "./placements.ts";
 import type { RecentRepository } from "./recent-use.ts";
 
 /** Metadata of one repository. The catalog is an index; the object store holds the truth. */
@@ -74,6 +75,8 @@ export interface Catalog extends AsyncDisposable {
   awaitCatalogWrite(path: string, token: CatalogToken, signal: AbortSignal): Promise<void>;
   /** Where the repository is served, as far as this node knows without a query. */
   placementOf(path: string): Placement;
+  /** Calls `listener` when `placementOf` has changed for some repositories, until disposed. */
+  onPlacementChanges(listener: (changes: PlacementChanges) => void): Disposable;
   /** Replaces the hot repositories that `node` has reported. Valid for `validMs`. Errors: those of the database. */
   noteHeat(node: string, hot: readonly HotRepository[], validMs: number, signal: AbortSignal): Promise<void>;
   /** Resolves when all queued changes are written. Rejects when `signal` aborts. */

@@ -1,7 +1,7 @@
 export type { Catalog, CatalogCaller, CatalogEntry, CatalogQuery, CatalogToken } from "./catalog.ts";
 export { locateBinaries } from "./embedded/binaries.ts";
 export { startEmbeddedPostgres } from "./embedded/embedded-postgres.ts";
-
+export type { PlacementChanges } from "./placements.ts";
 export { type CatalogDatabase, type CatalogOptions, createCatalog } from "./postgres-catalog.ts";
 export type { RecentRepository } from "./recent-use.ts";
 export { rebuild } from "./reconcile/rebuild.ts";

@@ -13,6 +13,9 @@ export interface PlacementsDeps extends TaskDeps {
   readonly read: (limit: number, signal: AbortSignal) => Promise<ReadonlyMap<string, Placement>>;
 }
 
+/** The repositories whose placement differs from the one that this node read before. */
+export type PlacementChanges = readonly { readonly path: string; readonly before: Placement; readonly now: Placement }[];
+
 /** The maximum share of time spent reading. */
 const maxDutyCycle = 1 / 10;
 
@@ -25,6 +28,8 @@ export class Placements {
   readonly #options: PlacementsOptions;
   readonly #deps: PlacementsDeps;
   #known: ReadonlyMap<string, Placement> = new Map();
+  #hasRead = false;
+  readonly #listeners = new Set<(changes: PlacementChanges) => void>();
   /** How long the last read took; 0 if it failed, so that it is repeated soon. */
   #readMs = 0;
 
@@ -41,6 +46,12 @@ export class Placements {
 
   of(path: string): Placement {
     return this.#known.get(path) ?? defaultPlacement;
+  }
+
+  /** Calls `listener` after each refresh that finds changes, until disposed. The first read finds none. */
+  onChanges(listener: (changes: PlacementChanges) => void): Disposable {
+    this.#listeners.add(listener);
+    return { [Symbol.dispose]: () => void this.#listeners.delete(listener) };
   }
 
   /**
@@ -62,7 +73,26 @@ export class Placements {
         kept: maxKnown,
       });
     }
+    // Beyond the limit, each read may return other rows.
+    const changes = this.#hasRead && known.size < maxKnown ? changesBetween(this.#known, known) : [];
     this.#known = known;
+    this.#hasRead = true;
     this.#readMs = clock.monotonic() - startedMs;
+    if (changes.length > 0) for (const listener of this.#listeners) listener(changes);
   }
+}
+
+function changesBetween(earlier: ReadonlyMap<string, Placement>, later: ReadonlyMap<string, Placement>): PlacementChanges {
+  const changes: PlacementChanges[number][] = [];
+  for (const [path, now] of later) {
+    const before = earlier.get(path) ?? defaultPlacement;
+    const isSame =
+      before.replicas === now.replicas &&
+      before.zone === now.zone &&
+      before.pinned === now.pinned &&
+      before.hotReplicas === now.hotReplicas;
+    if (!isSame) changes.push({ path, before, now });
+  }
+  for (const [path, before] of earlier) if (!later.has(path)) changes.push({ path, before, now: defaultPlacement });
+  return changes;
 }

@@ -16,7 +16,7 @@ import type { Catalog, CatalogCaller, CatalogEntry, CatalogQuery, CatalogToken }
 import { ChangeQueue } from "./change-queue.ts";
 import { migrate } from "./migrate.ts";
 import { type HotRepository, selectPlacements, writeHeat } from "./placement-rows.ts";
-import { Placements } from "./placements.ts";
+import { type PlacementChanges, Placements } from "./placements.ts";
 import { type RecentRepository, selectRecentlyUsed, updateUses } from "./recent-use.ts";
 import { type CatalogChange, removal, selectByPath, selectDatabaseId, selectExpired, selectPage, upsertChanges } from "./statements.ts";
 
@@ -205,6 +205,10 @@ class PostgresCatalog implements Catalog {
 
   placementOf(path: string): Placement {
     return this.#placements.of(path);
+  }
+
+  onPlacementChanges(listener: (changes: PlacementChanges) => void): Disposable {
+    return this.#placements.onChanges(listener);
   }
 
   async noteHeat(node: string, hot: readonly HotRepository[], validMs: number, signal: AbortSignal): Promise<void> {

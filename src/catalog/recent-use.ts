@@ -18,7 +18,7 @@ interface Row {
   readonly used_ms: string;
 }
 
-// Only a joining node runs this query. An index would slow down every push.
+// Only a node that gains repositories runs this query. An index would slow down every push.
 const recentText = `
   SELECT path, size_bytes, replicas, placement, greatest(updated_at_ms, used_at_ms) AS used_ms
   FROM gitaly.repositories

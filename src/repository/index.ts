@@ -13,7 +13,7 @@ export { findRecentlyUsed, type IsWanted, type RecentlyUsedDeps } from "./cluste
 export { type CopyHolder, recordsLostToStore } from "./clustered/repair/copy-holders.ts";
 export { type HookFile, maxHookBytes, maxHookFiles } from "./custom-hooks/custom-hooks.ts";
 export { filesBelow, totalBytes } from "./files-below.ts";
-export type { CheckResult, Generations, RepositoryChange, RestoreResult } from "./generations.ts";
+export type { CheckResult, Generations, PlacementChange, RepositoryChange, RestoreResult } from "./generations.ts";
 export { createGitSessions, type GitSessions } from "./git-sessions.ts";
 export type { PackInfo, RepackOptions, RepositoryHousekeeping, StoredVersion } from "./housekeeping.ts";
 export { isObjectPool } from "./object-pools.ts";

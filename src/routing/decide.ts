@@ -71,7 +71,9 @@ export function decide(
   if (ready.length === 0) return { kind: "local" };
   // For a hot repository, the clients of one zone must not all stay on that zone's only owner.
   const zone = isHot ? "" : (intent.zone ?? find(view.self)?.zone ?? "");
-  const chosen = intent.kind === "read" && spread ? spread.order(ready, zone) : ready;
+  const cold = intent.kind === "read" ? coldOwners(ready, view, repository, intent.placement) : [];
+  const warm = cold.length === 0 ? ready : ready.filter((owner) => !cold.includes(owner));
+  const chosen = [...(intent.kind === "read" && spread ? spread.order(warm, zone) : warm), ...cold];
   if (chosen[0]?.name === view.self) return { kind: "local" };
   const remote = {
     owners: [...chosen, ...owners.filter(({ status }) => status !== "ready")].filter(({ name }) => name !== view.self),
@@ -81,6 +83,19 @@ export function decide(
   };
   if (intent.aware) return { kind: "redirect", ...remote };
   return options.unawareClients === "serve" ? { kind: "local" } : { kind: options.unawareClients, ...remote };
+}
+
+/** Those of `owners` that have just gained the repository and may still be fetching it. None if all of them have. */
+function coldOwners(
+  owners: readonly MemberInfo[],
+  { earlierRing }: MemberView,
+  repository: RepositoryName,
+  placement: Placement,
+): MemberInfo[] {
+  if (!earlierRing) return [];
+  const earlier = new Set(ownersOf(earlierRing, repository, placement).map(({ name }) => name));
+  const cold = owners.filter(({ name }) => !earlier.has(name));
+  return cold.length < owners.length ? cold : [];
 }
 
 /** Whether `node` now has the address of another member, which must then be gone even if gossip has not detected it yet. */

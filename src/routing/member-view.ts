@@ -69,4 +69,6 @@ export interface MemberView {
   readonly members: readonly MemberInfo[];
   /** Ring of the members that own repositories: the ready ones, even while they are suspect. */
   readonly ring: Ring;
+  /** The ring before a recent change for which the new owners could not prepare, such as a crash. */
+  readonly earlierRing?: Ring | undefined;
 }

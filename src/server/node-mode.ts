@@ -1,7 +1,7 @@
 import type { Placement } from "../base/index.ts";
 import type { NodeState } from "../cluster/index.ts";
 import type { LoadBalancer } from "../db/index.ts";
-import type { LeaseHolder, PeerProbes } from "../grpc/services/index.ts";
+import type { LeaseHolder, PeerProbes, ServicesDeps } from "../grpc/services/index.ts";
 import type { LfsService } from "../lfs/index.ts";
 import type { Warmer } from "../maintenance/index.ts";
 import type { TokenRevocations } from "../policy/auth/index.ts";
@@ -25,10 +25,11 @@ export interface NodePresence {
   readonly lfs: LfsService;
   /** Why a standalone node cannot serve anything, or a clustered one must not write to its store; else "". */
   readonly storageError: string;
-  /** A standalone node has none of these five. */
+  /** A standalone node has none of these six. */
   readonly revocations?: TokenRevocations;
   readonly leases?: LeaseHolder;
   readonly warmer?: Warmer;
+  readonly warmOwners?: ServicesDeps["warmOwners"];
   readonly publicObjects?: PublicObjects | undefined;
   readonly database?: LoadBalancer | undefined;
   /** Reads the secret that all nodes share through the store. Absent on a standalone node. Errors: `store_unavailable`, `corrupt`. */

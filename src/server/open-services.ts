@@ -89,6 +89,7 @@ export async function openServices(
     placementOf: (path) => mode.presence?.placementOf(path) ?? defaultPlacement,
     probes: () => mode.probes,
     leases: () => mode.presence?.leases,
+    warmOwners: (path, placement, signal) => (started().warmOwners ?? refuseWhileStarting())(path, placement, signal),
     warm: (paths, signal, options) => (started().warmer ?? refuseWhileStarting()).warm(paths, signal, options),
     bootstrap: (storeProbe, signal) => mode.presence?.bootstrap(storeProbe, signal),
     database: () => mode.presence?.database,

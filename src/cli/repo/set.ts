@@ -85,14 +85,19 @@ async function setPlacement(
   { client, repository, signal }: RepositoryCall,
   change: NonNullable<ReturnType<typeof placementChange>>,
 ): Promise<Changed> {
-  await client.cluster.setPlacement({ repository, ...change }, { signal });
+  const { owners } = await client.cluster.setPlacement({ repository, ...change }, { signal });
   const { replicas, zone } = change;
+  // An older node names no owners.
+  const warmth = owners.map(
+    ({ node, problem }) => `\n  ${plain(node)} ${problem === "" ? "has it cached" : `is not warm yet: ${plain(problem)}`}`,
+  );
   return {
     json: {
       ...(replicas !== undefined && { replicas: replicas || null }),
       ...(zone && { zone: zone.name || null, zone_pinned: zone.pinned ?? false }),
+      ...(owners.length > 0 && { owners: owners.map(({ node, problem }) => ({ node, warm: problem === "", problem })) }),
     },
-    line: `${plain(repository.relativePath)} is served ${describePlacement(change)}`,
+    line: `${plain(repository.relativePath)} is served ${describePlacement(change)}${warmth.join("")}`,
   };
 }
 

@@ -4,7 +4,7 @@ import { type HeatOptions, HeatWatch, type HeatWatchDeps, type ReadMeter } from 
 import type { ClusteredRepositoriesDeps } from "../../repository/index.ts";
 import { callPlacement, type MemberView, ownersOf } from "../../routing/index.ts";
 import type { MemberViews } from "../membership/member-view.ts";
-import { type WarmCalls, warmOnMember } from "../takeover/warm-on-member.ts";
+import { type WarmCalls, warmOnMember, warmOwners } from "../takeover/warm-on-member.ts";
 
 export interface HeatParts {
   readonly node: Pick<HeatWatchDeps, "clock" | "random" | "logger" | "metrics" | "tasks"> & {
@@ -29,20 +29,11 @@ export function openHeatWatch(options: HeatOptions, { node, catalog, meter, call
     const repository = { storageName, relativePath };
     const placement = placementHere(view, repository, catalog.placementOf(relativePath));
     const added = placement ? addedOwners(view, repository, placement, replicas) : [];
-    const problems = await Promise.all(
-      added.map(async (member) => {
-        try {
-          for await (const { problem } of warmOnMember(member, [relativePath], calls, signal)) if (problem !== "") return problem;
-          return "";
-        } catch (error) {
-          signal.throwIfAborted();
-          return error instanceof Error ? error.message : "the node does not respond";
-        }
-      }),
-    );
+    const owners = await warmOwners(added, (member) => warmOnMember(member, [relativePath], calls, signal), signal);
+    signal.throwIfAborted();
     // If one does not respond, the others still help.
-    if (added.length > 0 && problems.every((text) => text !== "")) {
-      throw new CodedError("node_unavailable", "no further owner has fetched the repository", { problem: problems[0] });
+    if (added.length > 0 && owners.every(({ problem }) => problem !== "")) {
+      throw new CodedError("node_unavailable", "no further owner has fetched the repository", { problem: owners[0]?.problem });
     }
   };
   return new HeatWatch(options, {

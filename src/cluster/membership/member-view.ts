@@ -102,6 +102,7 @@ export class MemberViews {
   #current: MemberView;
   #unreachable: Readonly<Record<Protocol, readonly string[]>> = { grpc: [], http: [] };
   #routing: Readonly<Record<Protocol, MemberView>>;
+  #earlierRing: Ring | undefined;
   readonly #listeners = new Set<() => void>();
 
   constructor(self: string, settings: RingSettings = defaultRing) {
@@ -121,8 +122,19 @@ export class MemberViews {
 
   publish(view: MemberView): void {
     this.#current = view;
-    this.#routing = { grpc: without(view, this.#unreachable.grpc), http: without(view, this.#unreachable.http) };
+    this.#updateRouting();
     for (const listener of [...this.#listeners]) listener();
+  }
+
+  /** Sets the ring whose owners reads prefer, because their caches are warm. */
+  setEarlierRing(ring: Ring | undefined): void {
+    this.#earlierRing = ring;
+    this.#updateRouting();
+  }
+
+  #updateRouting(): void {
+    const view = this.#earlierRing ? Object.freeze({ ...this.#current, earlierRing: this.#earlierRing }) : this.#current;
+    this.#routing = { grpc: without(view, this.#unreachable.grpc), http: without(view, this.#unreachable.http) };
   }
 
   /** Sets the names of the members that this node cannot reach. */

@@ -1,20 +1,22 @@
 import { abortable, type Clock, linkSignals, type Placement, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
-import type { Catalog, CatalogDatabase, RecentRepository } from "../../catalog/index.ts";
+import type { Catalog, CatalogDatabase, PlacementChanges, RecentRepository } from "../../catalog/index.ts";
 import type { Config } from "../../config/index.ts";
 import { UseLog, Warmer, WarmUp } from "../../maintenance/index.ts";
 import type { NodeTls } from "../../network/index.ts";
 import type { ObjectStore } from "../../objectstore/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
-import { findRecentlyUsed, type RepositoryCheck } from "../../repository/index.ts";
+import { findRecentlyUsed, type IsWanted, type RepositoryCheck } from "../../repository/index.ts";
+import type { Ring } from "../../ring/index.ts";
 import { type MemberInfo, type MemberView, ownersOf, ringWith } from "../../routing/index.ts";
 import { RepositoryScan } from "../../storage/index.ts";
 import { type TaskDeps, TaskTracker } from "../../tasks/index.ts";
 import type { MemberViews } from "../membership/member-view.ts";
 import type { Membership } from "../membership/membership.ts";
 import type { NodeStatus } from "../node-status.ts";
+import { GainWatch } from "./gain-watch.ts";
 import { handOver } from "./hand-over.ts";
-import { warmOnMember } from "./warm-on-member.ts";
+import { type OwnerWarmth, warmOnMember, warmOwners } from "./warm-on-member.ts";
 
 interface WhenWarmDeps {
   /** Resolves at the end of the warm-up. */
@@ -35,14 +37,15 @@ export interface TakeoverDeps {
   };
   readonly database: Pick<CatalogDatabase, "whenOpen">;
   readonly cache: Pick<RepositoryCache, "fill">;
-  readonly catalog: Pick<Catalog, "recentlyUsed" | "noteUses" | "placementOf">;
+  readonly catalog: Pick<Catalog, "recentlyUsed" | "noteUses" | "placementOf" | "onPlacementChanges">;
   readonly store: ObjectStore;
   readonly membership: Pick<Membership, "setWarmed">;
 }
 
 /**
  * Moves repositories between owners without cold caches: this node prefetches what it will own before it joins the ring, and before it
- * leaves it has the next owners do the same.
+ * leaves it has the next owners do the same. So does a change of a repository's placement. What this node gains unprepared, it prefetches
+ * afterwards. All of it goes through one {@link Warmer} per node.
  */
 export class Takeover {
   readonly useLog: UseLog;
@@ -69,7 +72,7 @@ export class Takeover {
     this.useLog = new UseLog({ ...parts, tasks: node.tasks, publish: (paths, signal) => catalog.noteUses(paths, signal) });
     this.#warmUp = new WarmUp(
       { maxBytes },
-      { ...parts, warmer, find: (signal) => this.#find(signal), onProgress: (percent) => this.#reportProgress(percent) },
+      { ...parts, warmer, find: (signal) => this.#findFuture(signal), onProgress: (percent) => this.#reportProgress(percent) },
     );
   }
 
@@ -101,6 +104,33 @@ export class Takeover {
     await this.#warmUps.track(this.#warmUp.run(signal));
   }
 
+  /** Prefetches what this node gains from changes of the ring and of placements, until `signal` aborts. */
+  async followChanges(signal: AbortSignal): Promise<void> {
+    const { node, catalog } = this.#deps;
+    const { timeoutMs, maxBytes } = this.#options.cluster.warmUp;
+    if (timeoutMs === 0 || maxBytes === 0) return;
+    const prefetch = async (before: Ring, now: Ring, limited: AbortSignal) => {
+      const isGained: IsWanted = (path, placement) => this.#owns(now, path, placement) && !this.#owns(before, path, placement);
+      await abortable(this.#warm, limited).catch(() => {});
+      await this.#warmUp.run(limited, (finding) => this.#find(isGained, finding));
+    };
+    {
+      using _watch = catalog.onPlacementChanges((changes) => this.#onPlacementChanges(changes, signal));
+      await new GainWatch({ ...node, prefetch }).run(signal);
+    }
+    await this.#warmUps.settled();
+  }
+
+  /** Has the nodes that own a repository under `placement` fetch it. Returns when they have it, or when `signal` aborts. Never rejects. */
+  warmOwners(relativePath: string, placement: Placement, signal: AbortSignal): Promise<readonly OwnerWarmth[]> {
+    const { ring, members, self } = this.#deps.node.views.current;
+    const sites = ownersOf(ring, { storageName: this.#options.cluster.storageName, relativePath }, placement);
+    const owners = sites.flatMap((site) => members.filter(({ name }) => name === site.name));
+    const warmOn = (member: MemberInfo) =>
+      member.name === self ? this.warmer.warm([relativePath], signal) : this.#warmOn(member, [relativePath], signal);
+    return warmOwners(owners, warmOn, signal);
+  }
+
   /** Has the next owners fetch what this node owns and uses. Returns when they have it, or when `signal` aborts. Never rejects. */
   async handOver(signal: AbortSignal): Promise<void> {
     // Another node that leaves at the same time must not hand anything over to this one.
@@ -112,26 +142,54 @@ export class Takeover {
   async shed(weight: number, signal: AbortSignal): Promise<void> {
     const { node, catalog } = this.#deps;
     const { storageName } = this.#options.cluster;
-    const calls = { storageName, token: this.#options.auth.token, tls: node.tls.forCalls };
-    const warmOn = (member: MemberInfo, paths: readonly string[], limited: AbortSignal) => warmOnMember(member, paths, calls, limited);
+    const warmOn = (member: MemberInfo, paths: readonly string[], limited: AbortSignal) => this.#warmOn(member, paths, limited);
     const placementOf = (path: string) => catalog.placementOf(path);
     await handOver(node.views.current, { ...node, storageName, weight, paths: this.useLog.recent(), placementOf, warmOn }, signal);
   }
 
+  #warmOn(member: MemberInfo, paths: readonly string[], signal: AbortSignal): ReturnType<typeof warmOnMember> {
+    const calls = { storageName: this.#options.cluster.storageName, token: this.#options.auth.token, tls: this.#deps.node.tls.forCalls };
+    return warmOnMember(member, paths, calls, signal);
+  }
+
+  /** Covers what did not warm this node first, such as a restore, or a change while this node did not respond. */
+  #onPlacementChanges(changes: PlacementChanges, signal: AbortSignal): void {
+    const { ring } = this.#deps.node.views.current;
+    const gained = changes.filter(({ path, before, now }) => this.#owns(ring, path, now) && !this.#owns(ring, path, before));
+    if (gained.length === 0) return;
+    const fetch = async () => {
+      const paths = gained.map(({ path }) => path);
+      // The warmer logs and counts failures.
+      for await (const _warmed of this.warmer.warm(paths, signal, { strictBudget: true }));
+    };
+    // It rejects only when the node shuts down.
+    this.#warmUps.spawn(fetch().catch(() => {}));
+  }
+
+  #owns(ring: Ring, relativePath: string, placement: Placement): boolean {
+    const { self } = this.#deps.node.views.current;
+    return ownersOf(ring, { storageName: this.#options.cluster.storageName, relativePath }, placement).some(({ name }) => name === self);
+  }
+
   /** The repositories in use that this node owns once it is in the ring. */
-  #find(signal: AbortSignal): Promise<readonly RecentRepository[]> {
-    const { node, database, store, catalog } = this.#deps;
-    const { clock, random, logger, views } = node;
-    const { cluster } = this.#options;
-    const { ring, members, self } = views.current;
+  #findFuture(signal: AbortSignal): Promise<readonly RecentRepository[]> {
+    const { ring, members, self } = this.#deps.node.views.current;
     const { weight = 0, zone = "" } = members.find(({ name }) => name === self) ?? {};
     // A withdrawn node announces the weight 0.
-    const next = ringWith(ring, { name: self, weight: weight || cluster.weight, zone });
-    const isWanted = (path: string, placement: Placement) =>
-      ownersOf(next, { storageName: cluster.storageName, relativePath: path }, placement).some(({ name }) => name === self);
+    const next = ringWith(ring, { name: self, weight: weight || this.#options.cluster.weight, zone });
+    return this.#find((path, placement) => this.#owns(next, path, placement), signal);
+  }
+
+  /** The wanted repositories that are in use: the hot ones first, then the most recently used. */
+  async #find(isWanted: IsWanted, signal: AbortSignal): Promise<readonly RecentRepository[]> {
+    const { node, database, store, catalog } = this.#deps;
+    const { clock, random, logger } = node;
+    const heatOf = (path: string) => catalog.placementOf(path).hotReplicas;
+    const withHeat: IsWanted = (path, placement) => isWanted(path, { ...placement, hotReplicas: heatOf(path) });
     const scan = new RepositoryScan({ store, clock, random });
     const deps = { catalog, catalogReady: (limited: AbortSignal) => database.whenOpen(limited), scan, clock, logger };
-    return findRecentlyUsed(isWanted, { maxScanMs: cluster.warmUp.timeoutMs / 2 }, deps, signal);
+    const found = await findRecentlyUsed(withHeat, { maxScanMs: this.#options.cluster.warmUp.timeoutMs / 2 }, deps, signal);
+    return found.toSorted((a, b) => heatOf(b.path) - heatOf(a.path));
   }
 
   #reportProgress(percent: number): void {

@@ -27,3 +27,30 @@ export async function* warmOnMember(
   const repositories = fitting.map((relativePath) => ({ storageName, relativePath }));
   yield* client.cluster.warmRepositories({ repositories, ...options }, { signal });
 }
+
+/** Whether an owner has a repository in its cache. */
+export interface OwnerWarmth {
+  readonly node: string;
+  /** Why it does not, human-readable; else "". */
+  readonly problem: string;
+}
+
+/** Has nodes fetch one repository concurrently, before they become its owners. Never rejects; `signal` ends the wait. */
+export function warmOwners(
+  members: readonly MemberInfo[],
+  warmOn: (member: MemberInfo) => AsyncIterable<Pick<WarmedRepository, "problem">>,
+  signal: AbortSignal,
+): Promise<readonly OwnerWarmth[]> {
+  const problemOf = async (member: MemberInfo) => {
+    // A call to a suspect may hang until its deadline.
+    if (member.status !== "ready") return `its status is ${member.status}`;
+    try {
+      for await (const { problem } of warmOn(member)) return problem;
+      return "it did not respond";
+    } catch (error) {
+      if (signal.aborted) return "it has not finished fetching in time";
+      return error instanceof Error ? error.message : "it did not respond";
+    }
+  };
+  return Promise.all(members.map(async (member) => ({ node: member.name, problem: await problemOf(member) })));
+}

@@ -1,4 +1,5 @@
 export { createRpcServer, type RpcServer } from "./create-rpc-server.ts";
+export { parseGrpcTimeout } from "./deadline.ts";
 export { callStatusOf, DetailedError } from "./errors.ts";
 export {
   type CallContext,

@@ -183,6 +183,12 @@ export interface ServicesDeps {
   database(): DatabaseView | undefined;
   /** Fetches repositories into this node's cache and yields the results in the same order. Errors: `node_unavailable`. */
   warm(relativePaths: readonly string[], signal: AbortSignal, options: { readonly strictBudget: boolean }): AsyncIterable<WarmedRepository>;
+  /** Has the nodes that own a repository under `placement` fetch it, until `signal` aborts. `problem` is "" for each one that has it. */
+  readonly warmOwners: (
+    relativePath: string,
+    placement: Placement,
+    signal: AbortSignal,
+  ) => Promise<readonly { readonly node: string; readonly problem: string }[]>;
   /** Starts draining the node, unless it is draining already. Returns a function that reports the progress. */
   drain(): () => DrainProgress;
   /** The settings for a joining node; undefined while this node has no store itself. */

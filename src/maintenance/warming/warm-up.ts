@@ -37,7 +37,7 @@ export function chooseWarmUp(wanted: readonly WantedRepository[], maxBytes: numb
   });
 }
 
-/** Prefetches what a node will own before it joins the ring. */
+/** Prefetches what a node will own before it joins the ring, and what it gains later. */
 export class WarmUp {
   readonly #options: WarmUpOptions;
   readonly #deps: WarmUpDeps;
@@ -60,8 +60,8 @@ export class WarmUp {
   }
 
   /** Fetches the repositories. Never rejects: what is missing is fetched on demand. */
-  async run(signal: AbortSignal): Promise<void> {
-    const { clock, logger, find } = this.#deps;
+  async run(signal: AbortSignal, find = this.#deps.find): Promise<void> {
+    const { clock, logger } = this.#deps;
     const startedMs = clock.monotonic();
     try {
       const wanted = await find(signal);

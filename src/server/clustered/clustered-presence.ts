@@ -44,6 +44,7 @@ export function clusteredPresence(config: Config, parts: NodeParts, cluster: Clu
     revocations: revokedTokens,
     leases,
     warmer: takeover.warmer,
+    warmOwners: (relativePath, placement, signal) => takeover.warmOwners(relativePath, placement, signal),
     publicObjects: served.publicObjects,
     readStoreSecret: (signal) => readOrCreateUrlSecret(stored.store, parts.random, signal),
     get storageError() {

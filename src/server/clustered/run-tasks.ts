@@ -90,6 +90,7 @@ export async function runTasks(config: Config, parts: NodeParts, cluster: Cluste
 
   await Promise.all([
     served.takeover.warmUp(signal),
+    served.takeover.followChanges(signal),
     run(membershipTasks(config, parts, cluster)),
     run([stored.cacheWatch.task, stored.storeWatch.task, ...storeMaintenanceTasks({ clock, random, logger, tasks, store, storage })]),
     run([stored.fence.task, gossip.moves.task, served.revokedTokens.task, hookOutbox, garbage.task, garbage.memberWatch]),

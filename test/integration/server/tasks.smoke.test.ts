@@ -50,7 +50,7 @@ test("all background work of a node in a cluster is monitored", async () => {
       address_record address_watch
       cache_check cache_download cache_fill cache_oversize cache_stamp cache_trash cache_verification cat_file_exit
       catalog_reconciliation catalog_update catalog_writer change_mark compaction database_announcement database_start
-      diff_tree_exit disk_check:data draft_removal expiry fetch_response_write full_pass_reset garbage_collection
+      diff_tree_exit disk_check:data draft_removal expiry fetch_response_write full_pass_reset gained_repositories garbage_collection
       hook_copy_removal hook_delivery hot_repositories hot_repository_prefetch join last_commits_search lease_record lease_renewal
       lease_revocation lfs_upload load_sample local_checks member_poll membership_log move_watch peer_check peer_list peer_monitor peer_search ring_defaults
       stale_uploads standby_notification store_access_check store_check store_fault_confirmation store_outage_ping store_recovery stored_hooks_check

@@ -201,6 +201,7 @@ export class ServicesFixture {
         return { [Symbol.dispose]: () => void this.listeners.delete(listener) };
       },
       warm: async function* () {},
+      warmOwners: async () => [],
       drain: () => () => ({ step: "done", runningCalls: 0 }),
       bootstrap: () => undefined,
       database: () => undefined,
@@ -400,6 +401,7 @@ export class ServicesFixture {
       openToken: () => undefined,
       awaitCatalogWrite: async () => {},
       placementOf: () => defaultPlacement,
+      onPlacementChanges: () => ({ [Symbol.dispose]: () => {} }),
       noteHeat: async () => {},
       flush: async () => {},
       [Symbol.asyncDispose]: async () => {},

@@ -50,7 +50,7 @@ test("repo set changes how many nodes serve a repository, and where", async () =
   const set: SetPlacementRequest[] = [];
   const setPlacement = async ({ replicas, zone }: SetPlacementRequest) => {
     set.push({ ...(replicas !== undefined && { replicas }), ...(zone && { zone }) });
-    return {};
+    return { owners: [] };
   };
   const run = (args: string) => runFakeCli(`repo set a.git ${args}`, { deps: { connect: fakeConnect({ cluster: { setPlacement } }) } });
   const cases: readonly [string, SetPlacementRequest, string, object][] = [
@@ -69,4 +69,17 @@ test("repo set changes how many nodes serve a repository, and where", async () =
     expect(await run(bad)).toMatchObject({ code: 2 });
   }
   expect(set).toEqual([]);
+});
+
+test("a new placement says which owners are warm, and why one is not", async () => {
+  const owners = [
+    { node: "n1", problem: "" },
+    { node: "n2", problem: "its status is suspect" },
+  ];
+  const deps = { connect: fakeConnect({ cluster: { setPlacement: async () => ({ owners }) } }) };
+  expect((await runFakeCli("repo set a.git --replicas 2", { deps })).stdout).toBe(
+    "a.git is served on 2 nodes\n  n1 has it cached\n  n2 is not warm yet: its status is suspect\n",
+  );
+  const { stdout } = await runFakeCli("repo set a.git --replicas 2 --json", { deps });
+  expect(JSON.parse(stdout).owners).toMatchObject([{ warm: true }, { node: "n2", warm: false }]);
 });

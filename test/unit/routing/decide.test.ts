@@ -1,7 +1,15 @@
 import { expect, test } from "vitest";
-import { defaultPlacement } from "../../../src/base/index.ts";
+import { defaultPlacement, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { Ring } from "../../../src/ring/index.ts";
-import { decide, type Intent, type MemberInfo, type MemberStatus, type MemberView, ringKey } from "../../../src/routing/index.ts";
+import {
+  decide,
+  type Intent,
+  type MemberInfo,
+  type MemberStatus,
+  type MemberView,
+  ReadSpread,
+  ringKey,
+} from "../../../src/routing/index.ts";
 import { memberInfo } from "../../support/cluster/member-view.ts";
 
 const repository = { storageName: "default", relativePath: "group/app.git" };
@@ -145,4 +153,17 @@ test("a node does not send calls to itself by the name that it had before", () =
     now.members.map((member) => (names.includes(member.name) ? { ...member, grpcAddress } : member));
   expect(decide({ ...now, members: at("10.0.0.1:8075", owner, self) }, repository, read, serve)).toEqual({ kind: "local" });
   expect(decide({ ...now, members: at("10.0.0.1:8075", owner) }, repository, read, serve)).toMatchObject({ kind: "redirect" });
+});
+
+test("after a crash, reads go to the surviving owner before the one that has moved up", () => {
+  const before = view("n1", five, 2);
+  const [crashed, survivor, successor, self] = ownersOf(before, 5) as [string, string, string, string];
+  const after = view(self, { ...five, [crashed]: "failed" }, 2);
+  const spread = new ReadSpread({ clock: systemClock, random: systemRandom });
+  const chosen = (v: MemberView) => {
+    const decisions = Array.from({ length: 10 }, () => decide(v, repository, read, serve, spread));
+    return new Set(decisions.map((decision) => decision.kind === "redirect" && decision.owners.map(({ name }) => name).join()));
+  };
+  expect(chosen({ ...after, earlierRing: before.ring })).toEqual(new Set([`${survivor},${successor}`]));
+  expect(chosen(after)).toContain(`${successor},${survivor}`);
 });
