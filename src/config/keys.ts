@@ -305,7 +305,7 @@ export const keys = {
   "routing.unaware_clients": key(
     "string",
     oneOf("serve", "refuse", "relay"),
-    "How a node that is not an owner handles a gRPC client that cannot follow redirects. `relay`: it streams the call through an owner, so that only owners cache the repository.",
+    "How a node that is not an owner handles a gRPC client that cannot follow redirects. `relay`: it streams the call through an owner, so that only owners cache the repository. With `gitlab.url`, the default is `relay`.",
     "serve",
   ),
   "routing.http": key(

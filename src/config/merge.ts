@@ -86,7 +86,15 @@ export function mergeSources(input: ConfigInput): Merged {
         addProblem("bad_config", issueText(spec.kind, message, path[0], candidate.raw), inside && { ...candidate, ...inside });
       }
   }
-  return { settings, ignored, problems };
+  return { settings: withDependentDefaults(settings), ignored, problems };
+}
+
+/** Applies the defaults that depend on another key. */
+export function withDependentDefaults(settings: Merged["settings"]): Merged["settings"] {
+  const key = "routing.unaware_clients";
+  if (!settings.has("gitlab.url") || settings.get(key)?.source !== "default") return settings;
+  // GitLab's clients follow no redirects, so every node that served them would cache every repository.
+  return new Map(settings).set(key, { source: "default", from: "default with gitlab.url", raw: "relay", value: "relay" });
 }
 
 function issueText(kind: KeyKind, message: string, index: PropertyKey | undefined, raw: unknown): string {

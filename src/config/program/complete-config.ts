@@ -3,7 +3,7 @@ import type { Config } from "../config.ts";
 import type { KeySpec } from "../key-spec.ts";
 import { type KeyName, keys } from "../keys.ts";
 import { build, checkListeners, checkSecondToken, crossValidate, deepFreeze } from "../load-config.ts";
-import { type Merged, mergeSources } from "../merge.ts";
+import { type Merged, mergeSources, withDependentDefaults } from "../merge.ts";
 import { withPathsExpanded } from "../paths.ts";
 import type { Problem } from "../problems.ts";
 import { fieldOf, isTable, rawValueOf } from "./fields.ts";
@@ -84,7 +84,7 @@ function settingsOf({ fields, keyOf, isComplete }: ProgramInput, cwd: string): M
   if (isComplete && fields["httpAccess"] !== undefined && valueAt(fields, "httpAccess.auth") === undefined) {
     settings.set("http.auth", { source: "file", from: "", raw: "none", value: "none" });
   }
-  return { settings, ignored: [], problems };
+  return { settings: withDependentDefaults(settings), ignored: [], problems };
 }
 
 /** Whether a value is of the right type, and only outside the bounds that the command sets. */

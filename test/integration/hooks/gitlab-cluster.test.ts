@@ -30,7 +30,9 @@ const callerOf = ({ server }: ServerNode, metadata = {}) =>
   new GitalyCaller(server.info, () => ({ authorization: grpcToken(token, Date.now()), ...metadata }));
 const at = (index: number) => callerOf(nodes[index] as ServerNode);
 
-const settings = () => ({
+/** The tests choose which node gets a push. Only n3 has the default, and relays it to an owner. */
+const settings = (name: string) => ({
+  ...(name !== "n3" && { GITALY_ROUTING_UNAWARE_CLIENTS: "serve" }),
   GITALY_GITLAB_URL: gitlab.url,
   GITALY_GITLAB_SECRET: secret,
   GITALY_GITLAB_GITALY_VERSION: "19.6.1",
@@ -40,7 +42,7 @@ const settings = () => ({
 /** Starts a node and waits until all nodes list it as ready. */
 async function join(name: string): Promise<ServerNode> {
   const flags = { "node-name": name, ...(nodes[0] && { "join-addr": [`http://${nodes[0].server.info.grpc}`] }) };
-  const node = await fixture.start(name, flags, { env: settings() });
+  const node = await fixture.start(name, flags, { env: settings(name) });
   await node.server.whenReady(neverAborted);
   await listedAsReady(name);
   return node;
@@ -182,7 +184,7 @@ test("a quarantine's name works only for its repository, with the token, and dur
 
 test("if the node is killed during the check, callbacks fail, nothing is stored, and the push succeeds on another node", async () => {
   const args = ["--node-name", "victim", "--join-addr", `http://${nodes[0]?.server.info.grpc}`];
-  await using victim = startGitaly(`${fixture.root}/victim`, args, settings());
+  await using victim = startGitaly(`${fixture.root}/victim`, args, settings("victim"));
   const caller = new GitalyCaller(await victim.ready(), () => ({ authorization: grpcToken(token, Date.now()) }));
   await listedAsReady("victim");
   const repository = await newProject();
@@ -212,6 +214,22 @@ test("a draining node serves callbacks until its pushes have ended", async () =>
   check.release();
   expect(await pushing).toContain("ok refs/heads/main");
   await draining;
+});
+
+test("by default, a node relays GitLab's push to the owner", async () => {
+  let repository: RepositoryMessage;
+  let owners: string[];
+  do {
+    repository = await newProject();
+    const route = await at(0).call("gitaly_gossip.v1.ClusterService/Route", { repository });
+    owners = route.owners.slice(0, route.replicas).map(({ name }: Message) => name);
+  } while (owners.includes("n3"));
+  const check = holdCheck(repository);
+  const pushing = push(at(2), repository);
+  const { gitObjectDirectory } = (await check.asked).quarantined;
+  check.release();
+  expect(await pushing).toContain("ok refs/heads/main");
+  expect(gitObjectDirectory).toBe(quarantinePath(/[0-9a-f]{24,}/.exec(gitObjectDirectory)?.[0] ?? "", owners[0] ?? ""));
 });
 
 test("ServerInfo reports the version that GitLab expects", async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { loadConfig, showConfig } from "../../../src/config/index.ts";
+import { completeConfig, loadConfig, showConfig } from "../../../src/config/index.ts";
 import { configInput, problemsOf } from "../../support/config/config-input.ts";
 
 const load = (toml: string) => loadConfig(configInput({ toml }));
@@ -51,4 +51,15 @@ test("settings with which pushes would go unchecked, or none would be allowed, a
   expect(problems('gitlab.secret = "s"')).toEqual([expect.stringContaining("gitlab.secret: needs gitlab.url")]);
   for (const url of ["gitlab.example.com", "http+unix:///var/socket", "http+unix://socket", "ftp://h"])
     expect(problems(`gitlab.url = "${url}"\ngitlab.secret = "s"`)).toContainEqual(expect.stringContaining("gitlab.url: must be http://"));
+});
+
+test("with GitLab, unaware clients are relayed unless configured otherwise", () => {
+  const toml = '[gitlab]\nurl = "https://gitlab.example.com"\nsecret_file = "/secret"\n';
+  const env = { GITALY_ROUTING_UNAWARE_CLIENTS: "serve" };
+  const inputs = [{}, { toml }, { toml: `${toml}[routing]\nunaware_clients = "refuse"` }, { toml, env }];
+  expect(inputs.map((input) => loadConfig(configInput(input)).routing.unawareClients)).toEqual(["serve", "relay", "refuse", "serve"]);
+  expect(showConfig(configInput({ toml })).toml).toContain('unaware_clients = "relay"  # default with gitlab.url\n');
+  const gitlab = { url: "https://gitlab.example.com", secretFile: "/secret" };
+  const programs = [{}, { gitlab }, { gitlab, routing: { http: "relay" } }, { gitlab, routing: { unawareClients: "serve" } }] as const;
+  expect(programs.map((config) => completeConfig(config, "/").routing.unawareClients)).toEqual(["serve", "relay", "relay", "serve"]);
 });
