@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { displayText } from "../base/index.ts";
+import { CodedError, displayText } from "../base/index.ts";
 import type { WriteToClient } from "../git/index.ts";
 import { type GitlabClient, type GitlabResponse, parseResponse } from "./gitlab-client.ts";
 import { formatGitlabMessages, messagesSchema } from "./gitlab-messages.ts";
@@ -17,7 +17,9 @@ import {
 import { messageText } from "./message-text.ts";
 
 const allowedSchema = z.object({ status: z.boolean(), message: messageText.nullish() });
-const refusalSchema = z.object({ message: messageText });
+const reasonText = messageText.catch("");
+/** GitLab's own code gives a reason as `message`, its API framework and middleware as `error`. */
+const refusalSchema = z.object({ message: reasonText, error: reasonText });
 const preReceiveSchema = z.object({ reference_counter_increased: z.boolean() });
 
 const declined = "pre-receive hook declined";
@@ -88,7 +90,11 @@ export function gitlabListener(client: GitlabClient): Listener {
         gitaly_client_context_bin: null,
         ...contextOf(push),
       };
-      const { messages } = parseResponse(messagesSchema, await client.request("/post_receive", payload, push.caller, signal));
+      const response = await client.request("/post_receive", payload, push.caller, signal);
+      const reason = errorText(response);
+      if (reason !== undefined)
+        throw new CodedError("protocol_error", "GitLab rejected the notification", { status: response.status, reason });
+      const { messages } = parseResponse(messagesSchema, response);
       if (messages.length > 0) writeToClient(Buffer.from(formatGitlabMessages(messages)));
       return true;
     },
@@ -98,8 +104,9 @@ export function gitlabListener(client: GitlabClient): Listener {
 /** The reason in a response with an error status, such as 401 for a denied push or 503 for a timeout. Undefined if it has none. */
 function errorText({ status, json }: GitlabResponse): string | undefined {
   if (status < 400) return undefined;
+  const { message, error } = refusalSchema.safeParse(json).data ?? {};
   // GitLab's rate limiter responds in plain text.
-  return refusalSchema.safeParse(json).data?.message ?? (status === 429 ? "rate limited" : undefined);
+  return message || error || (status === 429 ? "rate limited" : undefined);
 }
 
 function refuse({ status }: GitlabResponse, message: string, writeToClient: WriteToClient): Refusal {

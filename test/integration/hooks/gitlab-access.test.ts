@@ -207,9 +207,17 @@ test.each(kinds)("a push is refused if GitLab says no, or nothing that makes sen
   expect(refused.text).toContain("GitLab: You are not allowed to push to main\n");
   expect(refused.text).toContain("ng refs/heads/main pre-receive hook declined");
   expect(gitlab.calls.map(({ path }) => path)).toEqual(["/allowed"]);
-  gitlab.answers["/allowed"] = { status: 502, body: {} };
-  expect((await push(kind)).text).toContain("ng refs/heads/main the server's hooks did not respond");
+  for (const body of [{ error: "bad" }, { message: "", error: "bad" }, { message: {}, error: "bad" }, { message: "bad", error: "other" }]) {
+    gitlab.answers["/allowed"] = { status: 400, body };
+    expect((await push(kind)).text).toContain("GitLab: bad\n");
+  }
+  for (const body of [{}, { message: "", error: "" }]) {
+    gitlab.answers["/allowed"] = { status: 502, body };
+    expect((await push(kind)).text).toContain("ng refs/heads/main the server's hooks did not respond");
+  }
   gitlab.answers["/allowed"] = allowed["/allowed"];
+  gitlab.answers["/pre_receive"] = { status: 400, body: { error: "gl_repository is missing" } };
+  expect((await push(kind)).text).toContain("GitLab: gl_repository is missing\n");
   gitlab.answers["/pre_receive"] = { body: { reference_counter_increased: false } };
   expect((await push(kind)).text).toContain("ng refs/heads/main pre-receive hook declined");
 });
