@@ -1,23 +1,24 @@
 import { join } from "node:path";
 import type { DiffTreePool } from "./diffs/diff-tree-pool.ts";
+import { type ScratchDeps, ScratchRepository } from "./directories/scratch-repository.ts";
 import type { VersionDirs, VersionView } from "./directories/version-view.ts";
 import type { Git } from "./git.ts";
 import { objectIdOf } from "./objects/make-pack.ts";
 import type { ObjectDraft } from "./objects/object-draft.ts";
 import type { ReadCommand } from "./objects/read-command.ts";
+import { usesObjectFormat } from "./processes/command-table.ts";
 import { feed } from "./processes/feed.ts";
 import type { GitDirectories } from "./processes/git-environment.ts";
-import { type GitInvocation, gitFailed, type ProcessGate } from "./processes/process-gate.ts";
+import { type GitInvocation, gitFailed } from "./processes/process-gate.ts";
 
-export interface CommandOutputDeps {
-  readonly gate: ProcessGate;
+export interface CommandOutputDeps extends ScratchDeps {
   readonly diffs: DiffTreePool;
   readonly createDraft: Git["createDraft"];
 }
 
 /** Runs a command that reads `view` and yields its output. Errors: `git_failed` with the exit code, those of the gate. */
 export async function* commandOutput(
-  { gate, diffs, createDraft }: CommandOutputDeps,
+  { gate, dir, diffs, createDraft }: CommandOutputDeps,
   view: VersionView,
   request: ReadCommand,
   signal: AbortSignal,
@@ -32,7 +33,10 @@ export async function* commandOutput(
     const snapshot = await view.snapshot(signal, { withRefs });
     await using own = trees.length > 0 ? await createDraft(view.objectFormat) : undefined;
     for (const content of trees) await own?.add({ type: "tree", content });
-    const directories = withDraft(snapshot, draft ?? own);
+    await using empty = usesObjectFormat(command)
+      ? await ScratchRepository.create({ objectFormat: "sha1" }, { withRefs: false, isRemote: false }, { gate, dir }, signal)
+      : undefined;
+    const directories = empty?.directories ?? withDraft(snapshot, draft ?? own);
     const attributes = attributeSettings(view, request.attributesFile);
     await using child = await gate.start({ command, flags, operands: { revisions, paths }, directories, ...attributes }, signal);
     const feeding = source && first ? feed(after(first, source), child.stdin, child.exited) : undefined;

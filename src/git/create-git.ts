@@ -117,7 +117,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     const diffs = new DiffTreePool({ gate, pool, clock, random: deps.random, tasks: deps.tasks });
     const draftRemovals = new TaskTracker("draft_removal", deps);
     const createDraft: Git["createDraft"] = (format) => ObjectDraft.create(dir, format, draftRemovals);
-    const output: Git["output"] = (view, command, signal) => commandOutput({ gate, diffs, createDraft }, view, command, signal);
+    const output: Git["output"] = (view, command, signal) => commandOutput({ gate, dir, diffs, createDraft }, view, command, signal);
     const graphs = new GraphReader(output);
     const packer = new Packer(gate);
     const remoteDeps = {

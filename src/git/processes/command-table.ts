@@ -47,6 +47,10 @@ interface CommandRule {
   readonly program?: string;
   /** Whether the command sees only its standard input, and no repository. */
   readonly isFilter?: boolean;
+  /** Whether a filter hashes with the object format of its repository. Outside one, that is SHA-1 before Git 3.0 and SHA-256 from then on. */
+  readonly usesObjectFormat?: boolean;
+  /** Whether the command writes refs or an index, collects garbage or pushes. Those are the events at which git runs hooks. */
+  readonly runsHooks?: boolean;
   /** Allowed flags. A pattern must match the whole flag. */
   readonly flags: readonly (string | RegExp)[];
   /** Whether an absolute path may follow the flags. `bare` is for commands that do not know `--end-of-options`. */
@@ -103,14 +107,17 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
   version: { flags: [] },
   // These three get the remote `origin` and its credentials through the environment.
   "ls-remote": { flags: ["--symref", "origin", "HEAD", "refs/heads/*", "refs/tags/*"] },
-  fetch: { flags: ["--no-recurse-submodules", "--tags", "--no-tags", "--force", "--prune", "--dry-run", "--porcelain", "origin"] },
-  push: { flags: ["--force", "origin", /^[0-9a-f]*:refs\/[^\0]+$/] },
+  fetch: {
+    flags: ["--no-recurse-submodules", "--tags", "--no-tags", "--force", "--prune", "--dry-run", "--porcelain", "origin"],
+    runsHooks: true,
+  },
+  push: { flags: ["--force", "origin", /^[0-9a-f]*:refs\/[^\0]+$/], runsHooks: true },
   archive: {
     flags: [/^--format=(?:tar|zip)$/, /^--prefix=[^\0]*$/],
     operands: "revisions and paths",
     readsAttributes: true,
   },
-  apply: { flags: ["--cached", /^--build-fake-ancestor=\/[^\0]+$/], config: draftConfig },
+  apply: { flags: ["--cached", /^--build-fake-ancestor=\/[^\0]+$/], config: draftConfig, runsHooks: true },
   bzip2: { flags: ["--stdout"], program: "bzip2", isFilter: true },
   gpg: {
     flags: [
@@ -192,15 +199,16 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
   },
   config: {
     flags: [
-      ...["--file=-", "--null", "--list", "--file=config", "--unset-all", "--replace-all", "--fixed-value"],
+      ...["--file=-", "--null", "--list", "--name-only", "--file=config", "--unset-all", "--replace-all", "--fixed-value"],
       ...[/^http\.[^\0]+\.extraheader$/, "gitaly.protectedbranches", /^refs\/heads\/[^\0]+$/, "include.path", "gitaly-protected-branches"],
     ],
   },
   gc: {
     flags: ["--quiet", "--no-prune", "--prune=30.minutes.ago", "--auto"],
     config: { "gc.auto": "6700", "gc.autoDetach": "false", "gc.cruftPacks": "true", "gc.writeCommitGraph": "false" },
+    runsHooks: true,
   },
-  "patch-id": { flags: ["--verbatim"], isFilter: true },
+  "patch-id": { flags: ["--verbatim"], isFilter: true, usesObjectFormat: true },
   "diff-tree": {
     flags: [
       ...["-r", "-z", "-m", "-c", "--root", "--stdin", "--no-commit-id", "--full-index", "--no-ext-diff", "--no-textconv"],
@@ -226,11 +234,12 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
       "--quiet",
       /^--(?:source|target|strip-blobs-with-ids|replace-text)=\/[^\0]+$/,
     ],
-    config: { "core.fsync": "none" },
+    // It changes into the bare repositories that it gets, and lets git discover them. Git 3.0 refuses that by default.
+    config: { "core.fsync": "none", "safe.bareRepository": "all" },
   },
   fsck: { flags: ["--full", "--no-dangling", "--no-progress"] },
   "for-each-ref": { flags: ["--include-root-refs", /^--format=[%()*a-z0-9]+$/] },
-  "symbolic-ref": { flags: ["--quiet", "HEAD", /^refs\/[^\0]+$/] },
+  "symbolic-ref": { flags: ["--quiet", "HEAD", /^refs\/[^\0]+$/], runsHooks: true },
   // Refs must be durable before the client gets its report.
   "update-ref": {
     flags: ["--stdin", "-z"],
@@ -241,9 +250,10 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
       "core.packedRefsTimeout": "5000",
       "reftable.lockTimeout": "5000",
     },
+    runsHooks: true,
   },
-  "read-tree": { flags: [], operands: "revisions" },
-  "write-tree": { flags: [], config: draftConfig },
+  "read-tree": { flags: [], operands: "revisions", runsHooks: true },
+  "write-tree": { flags: [], config: draftConfig, runsHooks: true },
   "rev-list": {
     flags: [
       "--objects",
@@ -295,6 +305,16 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
     },
   },
 };
+
+/** Whether the command needs an empty SHA-1 repository, to give the same output with every version of git. */
+export function usesObjectFormat(command: GitCommand): boolean {
+  return rules[command].usesObjectFormat === true;
+}
+
+/** Whether git may run hooks during the command. */
+export function runsHooks(command: GitCommand): boolean {
+  return rules[command].runsHooks === true;
+}
 
 /** What follows the flags of a command. */
 export interface Operands {

@@ -23,6 +23,7 @@ const commonConfig: Readonly<Record<string, string>> = {
   "core.alternateRefsCommand": "exit 0 #",
   // A repository's own configuration applies, but it may not start programs or open connections.
   "core.hooksPath": "/dev/null",
+  "core.fsmonitor": "false",
   "protocol.allow": "never",
   "pack.windowMemory": "100m",
   "pack.threads": String(Math.max(1, Math.floor(Math.log2(availableParallelism())))),

@@ -1,8 +1,10 @@
+import { buffer } from "node:stream/consumers";
 import { type ByteString, type Clock, CodedError, type Deadline, displayText, requesterOf, startDeadline } from "../../base/index.ts";
 import type { Counter, Gauge, Histogram, Metrics, Span, Tracer } from "../../observability/index.ts";
 import { callWithBytes } from "./byte-arguments.ts";
 import type { Cgroups } from "./cgroups.ts";
-import { commandLine, type GitCommand, type Operands } from "./command-table.ts";
+import { commandLine, type GitCommand, type Operands, runsHooks, usesObjectFormat } from "./command-table.ts";
+import { mayDefineHooks, withoutHooks } from "./configured-hooks.ts";
 import { FairPermits } from "./fair-permits.ts";
 import { deadlinePassed, type EndOptions, GatedChild, type GitChild, outOfMemory } from "./gated-child.ts";
 import { type GitDirectories, gitEnvironment } from "./git-environment.ts";
@@ -106,11 +108,29 @@ export class ProcessGate {
     return this.#permits.held;
   }
 
-  /** Starts a child, which ends when `signal` aborts. Errors: `limit_exceeded`, `git_failed`, the signal's reason. */
+  /** Starts a child, which ends when `signal` aborts. Errors: `limit_exceeded`, `git_failed`, those of `withoutHooks`, the signal's reason. */
   async start(invocation: GitInvocation, signal: AbortSignal): Promise<GitChild> {
+    const { command, flags, directories, config } = invocation;
+    if (!directories || !runsHooks(command) || !(await mayDefineHooks(directories.gitDir))) return await this.#start(invocation, signal);
+    const keys = await this.#configKeys(directories, signal);
+    return await this.#start({ ...invocation, config: { ...config, ...withoutHooks(keys, flags) } }, signal);
+  }
+
+  /** The keys of a repository's configuration, and of the files that it includes. */
+  async #configKeys(directories: GitDirectories, signal: AbortSignal): Promise<ByteString[]> {
+    await using child = await this.#start({ command: "config", flags: ["--list", "--name-only", "--null"], directories }, signal);
+    child.stdin.end();
+    const output = await buffer(child.stdout.iterator({ destroyOnReturn: false }));
+    const exit = await child.exited;
+    signal.throwIfAborted();
+    if (exit.code !== 0) throw gitFailed("config", exit);
+    return output.toString("latin1").split("\0");
+  }
+
+  async #start(invocation: GitInvocation, signal: AbortSignal): Promise<GitChild> {
     const { command, protocol, mark, longLived, background, onStderr } = invocation;
     const { program, args, config: ownConfig, isFilter, readsAttributes } = commandLine(command, invocation.flags, invocation.operands);
-    const directories = isFilter ? undefined : invocation.directories;
+    const directories = isFilter && !usesObjectFormat(command) ? undefined : invocation.directories;
     const config = {
       ...ownConfig,
       ...invocation.config,
