@@ -5,7 +5,7 @@ import type protobuf from "protobufjs";
 import type { Steps } from "../base/index.ts";
 import { countFields } from "./count-fields.ts";
 import { decodeInSteps } from "./decode-in-steps.ts";
-import { type Declaration, declarationOf, messageType, protoDir, schema } from "./schema.ts";
+import { type Declaration, declarationOf, messageType, protoDir, schema, withByteRevisions } from "./schema.ts";
 
 /** Must equal the options of the type generator (`.ci/gen.mjs`); otherwise the generated types are wrong. */
 const conversion: protobuf.IConversionOptions = { longs: String, enums: String, defaults: true, oneofs: true };
@@ -23,17 +23,23 @@ export interface MessageCodec<In extends object, Out extends object> {
 /** The codec of a message by its full name, for example `gitaly_gossip.v1.Generation`. */
 export function messageCodec<In extends object, Out extends object>(name: string): MessageCodec<In, Out> {
   const type = lazyType(name);
+  const encode = (message: object) => type().encode(type().fromObject(message)).finish() as Buffer;
+  if (!withByteRevisions.has(name.replace(/^\./, ""))) return { encode, decode: (bytes) => decode(type(), bytes) as Out };
   return {
-    encode: (message) => type().encode(type().fromObject(message)).finish() as Buffer,
-    decode: (bytes) => decode(type(), bytes) as Out,
+    encode: (message) => encode(mapRevisions(message, (one) => (typeof one === "string" ? Buffer.from(one) : one))),
+    decode: (bytes) => mapRevisions(decode(type(), bytes), String) as Out,
   };
+}
+
+function mapRevisions(message: { readonly revisions?: unknown }, convert: (revision: unknown) => unknown): object {
+  return Array.isArray(message.revisions) ? { ...message, revisions: message.revisions.map(convert) } : message;
 }
 
 /** Reads the requests of a method, with pauses. */
 export interface RequestReader {
   /** Counts the fields of a message, but stops above `max`. */
   readonly countFields: (bytes: Uint8Array, max: number) => Steps<number>;
-  /** A long message must have been counted first. */
+  /** A long message must have been counted first. The `revisions` of `withByteRevisions` stay bytes. */
   readonly decode: (bytes: Uint8Array) => Steps<object>;
 }
 

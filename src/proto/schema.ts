@@ -16,6 +16,16 @@ export const protoDir: string = join(packageRoot, "proto");
 /** Everything that proto/ declares. */
 export const schema = JSON.parse(readFileSync(join(protoDir, "schema.json"), "utf8")) as Declaration;
 
+/**
+ * The requests whose `revisions` are bytes on the wire, since a ref name need not be UTF-8. Gitaly 19.7 changed the first from `string`.
+ * proto/ still declares strings: the encoding is the same, and programs that load a `bytes` field would have their strings read as base64.
+ */
+export const withByteRevisions: ReadonlySet<string> = new Set([
+  "gitaly.ListCommitsRequest",
+  "gitaly.ListBlobsRequest",
+  "gitaly.ListLFSPointersRequest",
+]);
+
 const root = new protobuf.Root();
 const built = new Set<Declaration>();
 
@@ -39,10 +49,16 @@ function build(name: string): void {
     if (!declaration || built.has(declaration)) return;
     if (!declaration.fields && !declaration.values) continue;
     built.add(declaration);
-    root.define(parts.slice(0, depth), { [part]: declaration });
+    root.define(parts.slice(0, depth), { [part]: onTheWire(parts.slice(0, depth + 1).join("."), declaration) });
     for (const used of typesUsedBy(declaration)) build(used);
     return;
   }
+}
+
+function onTheWire(name: string, declaration: Declaration): Declaration {
+  const revisions = declaration.fields?.["revisions"];
+  if (!revisions || !withByteRevisions.has(name)) return declaration;
+  return { ...declaration, fields: { ...declaration.fields, revisions: { ...revisions, type: "bytes" } } };
 }
 
 function typesUsedBy({ fields = {}, nested = {} }: Declaration): string[] {

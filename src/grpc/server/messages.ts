@@ -37,8 +37,12 @@ type GitalyRpcs = Named<ServerServiceDefinition> &
 /** If both have an RPC of one name, it means Gitaly's. */
 type Rpcs = GitalyRpcs & Omit<Named<ClusterServiceDefinition>, keyof GitalyRpcs>;
 
-/** The request of an RPC, as its handler receives it. */
-export type RequestOf<Name extends keyof Rpcs> = ReturnType<Rpcs[Name]["requestDeserialize"]>;
+/** The request of an RPC, as its handler receives it. Three have bytes where proto/ declares strings: see `withByteRevisions`. */
+export type RequestOf<Name extends keyof Rpcs> = Name extends "ListCommits" | "ListBlobs" | "ListLFSPointers"
+  ? Omit<Declared<Name>, "revisions"> & { revisions: (string | Buffer)[] }
+  : Declared<Name>;
+
+type Declared<Name extends keyof Rpcs> = ReturnType<Rpcs[Name]["requestDeserialize"]>;
 
 /** The response of an RPC, as its handler builds it. */
 export type ResponseOf<Name extends keyof Rpcs> = Parameters<Rpcs[Name]["responseSerialize"]>[0];

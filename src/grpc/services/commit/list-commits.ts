@@ -1,4 +1,5 @@
-import { CodedError } from "../../../base/index.ts";
+import * as z from "zod";
+import { CodedError, parseJson } from "../../../base/index.ts";
 import { checkRevisions, logCommits, readMailmap, type WalkedCommit } from "../../../operations/read/index.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
@@ -44,7 +45,7 @@ export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
       if (pending) yield pending;
       pending = { commits };
     }
-    if (pending) yield page.hasMore ? { ...pending, paginationCursor: { nextCursor: page.last } } : pending;
+    if (pending) yield page.hasMore ? { ...pending, paginationCursor: { nextCursor: pageToken(page.last) } } : pending;
   };
 }
 
@@ -55,7 +56,21 @@ function checkFollow({ paths, reverse, skip }: RequestOf<"ListCommits">): void {
   if (skip > 0) throw new CodedError("invalid_argument", "follow is incompatible with skip");
 }
 
-/** The ids after a page token, up to a limit, in batches. */
+const tokenSchema = z.object({ commit_id: z.string().min(1) });
+
+/** The token of the page after this commit: JSON in base64, as Gitaly's. */
+function pageToken(oid: string): string {
+  return Buffer.from(JSON.stringify({ commit_id: oid })).toString("base64");
+}
+
+/** The commit that a token names. Clients may also send its id, which was the token before Gitaly 19.3. */
+function commitOf(token: string): string {
+  // A longer token names no commit, and is not worth parsing.
+  if (token.length > 1024) return token;
+  return tokenSchema.safeParse(parseJson(Buffer.from(token, "base64").toString("utf8"))).data?.commit_id ?? token;
+}
+
+/** The ids after a page token, up to a limit, in batches. As in Gitaly, there are none if the walk lacks the token's commit. */
 class Page implements AsyncIterable<readonly string[]> {
   /** The last id, and whether more follow. Valid once iteration has finished. */
   last = "";
@@ -66,7 +81,7 @@ class Page implements AsyncIterable<readonly string[]> {
 
   constructor(parts: AsyncIterable<readonly WalkedCommit[]>, params: RequestOf<"ListCommits">["paginationParams"]) {
     this.#parts = parts;
-    this.#token = params?.pageToken ?? "";
+    this.#token = commitOf(params?.pageToken ?? "");
     this.#limit = params && params.limit > 0 ? params.limit : Number.POSITIVE_INFINITY;
   }
 
@@ -85,6 +100,5 @@ class Page implements AsyncIterable<readonly string[]> {
       this.hasMore = oids.length < rest.length;
       if (this.hasMore) return;
     }
-    if (!isAfterToken) throw new CodedError("invalid_argument", "could not find page token");
   }
 }

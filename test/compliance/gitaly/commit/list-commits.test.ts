@@ -1,6 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, expect, test } from "vitest";
 import { historyStartSeconds } from "../../../support/git/history-repo.ts";
+import { runGit } from "../../../support/git/stock-git.ts";
 import { TempRepo } from "../../../support/git/temp-repo.ts";
 import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 import { commitIds, PublishedHistory } from "../../../support/grpc/published-history.ts";
@@ -45,13 +46,34 @@ onEachKindOfNode((node) => {
     const page = async (pageToken: string) => {
       const paginationParams = { limit: 2, pageToken };
       const responses = await node.messages(method, { repository, revisions: ["main"], paginationParams });
-      return { ids: commitIds(responses), cursor: responses.at(-1).paginationCursor?.nextCursor };
+      return { ids: commitIds(responses), cursor: responses.at(-1)?.paginationCursor?.nextCursor };
     };
-    expect(await page("")).toEqual({ ids: all.slice(0, 2), cursor: all[1] });
-    expect(await page(all[1] as string)).toEqual({ ids: all.slice(2, 4), cursor: all[3] });
-    expect(await page(all[3] as string)).toEqual({ ids: all.slice(4), cursor: undefined });
-    const bad = { repository, revisions: ["main"], paginationParams: { limit: 2, pageToken: "0".repeat(40) } };
-    expect(await node.failure(method, bad)).toMatchObject({ code: status.INVALID_ARGUMENT });
+    const cursorOf = (id: string | undefined) => btoa(`{"commit_id":"${id}"}`);
+    expect(await page("")).toEqual({ ids: all.slice(0, 2), cursor: cursorOf(all[1]) });
+    for (const token of [cursorOf(all[1]), all[1] as string]) {
+      expect(await page(token)).toEqual({ ids: all.slice(2, 4), cursor: cursorOf(all[3]) });
+    }
+    expect(await page(cursorOf(all[3]))).toEqual({ ids: all.slice(4), cursor: undefined });
+    for (const unknown of [cursorOf("0".repeat(40)), "0".repeat(40), cursorOf(""), btoa("null"), "?"]) {
+      expect(await page(unknown)).toEqual({ ids: [], cursor: undefined });
+    }
+  });
+
+  test("a revision keeps its bytes, and a string is UTF-8", async () => {
+    await using work = await TempRepo.create();
+    const pointer = `version https://git-lfs.github.com/spec/v1\noid sha256:${"a".repeat(64)}\nsize 1\n`;
+    const first = await work.commit("a", pointer);
+    const second = await work.commit("b", "two");
+    await work.git("branch", "caf\u00e9", second);
+    const input = bytes(`create refs/heads/caf\xe9 ${first}\n`);
+    expect(await runGit(["update-ref", "--stdin"], { cwd: work.dir, input })).toMatchObject({ code: 0 });
+    const repository = await node.publish(work);
+    const latin1 = { repository, revisions: [bytes("caf\xe9")] };
+    expect(commitIds(await node.messages(method, latin1))).toEqual([first]);
+    expect(commitIds(await node.messages(method, { repository, revisions: ["caf\u00e9"] }))).toEqual([second, first]);
+    const blob = { oid: await work.git("rev-parse", "main:a") };
+    expect(await node.messages("gitaly.BlobService/ListBlobs", latin1)).toMatchObject([{ blobs: [blob] }]);
+    expect(await node.messages("gitaly.BlobService/ListLFSPointers", latin1)).toMatchObject([{ lfsPointers: [blob] }]);
   });
 
   test("a history of SHA-256, and an empty one", async () => {
