@@ -36,7 +36,7 @@ onEachKindOfNode((node) => {
     await work.commit("README.md", "read me");
     const tip = await work.git("rev-parse", "HEAD");
     const blob = await work.git("rev-parse", "HEAD:README.md");
-    await writeFile(join(work.dir, ".git", "packed-refs"), bytes(`${tip} refs/heads/\xc2\n${tip} refs/heads/\xc3\x84hh\n`));
+    await work.setRefs({ "refs/heads/\xc2": tip, "refs/heads/\xc3\x84hh": tip });
     await writeFile(join(work.dir, "tree"), bytes(`100644 blob ${blob}\t\xe9.txt\0`));
     const tree = await work.git("-c", "alias.make=!git mktree -z <tree", "make");
     const odd = await work.git("commit-tree", "-m", "odd", "-p", tip, tree);

@@ -10,7 +10,7 @@ import { git, runGit } from "../../support/git/stock-git.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "attributes-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
-await git("init", "-q", dir);
+await git("init", "-q", "--object-format=sha1", dir);
 mkdirSync(join(dir, "d/e"), { recursive: true });
 
 const names = ["text", "diff", "binary", "m", "n", "x-y"];

@@ -9,7 +9,7 @@ import { compareVersions } from "../../../src/operations/read/refs/sort-refs.ts"
 const dir = mkdtempSync(join(tmpdir(), "versions-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 const env = { PATH: process.env["PATH"], GIT_CONFIG_GLOBAL: "/dev/null", GIT_CONFIG_NOSYSTEM: "1", HOME: dir };
-execFileSync("git", ["init", "-q", "--bare", dir], { env });
+execFileSync("git", ["init", "-q", "--object-format=sha1", "--bare", dir], { env });
 
 test("any names are in the order of git tag --sort=version:refname", () => {
   const piece = fc.constantFrom("0", "00", "1", "01", "2", "9", "10", "010", "a", "b", "v", "-", "-rc", ".", ".0", "+", "_");

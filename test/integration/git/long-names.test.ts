@@ -31,7 +31,7 @@ test.each([1001, 1493, 4096])(
     await client.repository.createRepository({ repository });
     const url = `http://${node.server.info.http}/${repository.relativePath}`;
     const work = join(nodes.root, `work-${bytes}`);
-    await git("init", "-q", "-b", "main", work);
+    await git("init", "-q", "--object-format=sha1", "-b", "main", work);
     await git("-C", work, "commit", "-q", "--allow-empty", "-m", "one");
     await git("-C", work, "push", "-q", url, "main");
     await git("-C", work, "commit", "-q", "--allow-empty", "-m", "two");
@@ -58,7 +58,7 @@ test("a branch whose name has 4,097 bytes is refused, and the other branch of th
   await using client = new GitalyClient({ addresses: node.server.info.grpc });
   await client.repository.createRepository({ repository });
   const work = join(nodes.root, "longer");
-  await git("init", "-q", "-b", "main", work);
+  await git("init", "-q", "--object-format=sha1", "-b", "main", work);
   await git("-C", work, "commit", "-q", "--allow-empty", "-m", "one");
   const url = `http://${node.server.info.http}/longer.git`;
   const { code, stderr } = await runGit(["-C", work, "push", url, "main", `main:${branchOf(4097)}`]);

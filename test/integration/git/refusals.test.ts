@@ -21,7 +21,7 @@ beforeAll(async () => {
   await client.repository.createRepository({ repository });
   url = `http://${node.server.info.http}/r.git`;
   const work = join(nodes.root, "work");
-  await git("init", "-q", "-b", "main", work);
+  await git("init", "-q", "--object-format=sha1", "-b", "main", work);
   await git("-C", work, "commit", "-q", "--allow-empty", "-m", "one");
   await git("-C", work, "push", "-q", url, "main");
   tip = (await git("-C", work, "rev-parse", "HEAD")).trim();
@@ -47,7 +47,7 @@ test.each(mistakes.flatMap(([flag, reason]) => [0, 2].map((version) => ({ flag, 
   async ({ flag, reason, version }) => {
     const lines = node.log.length;
     const into = join(nodes.root, `into-${version}${flag.replaceAll(/\W/g, "-")}`);
-    await git("init", "-q", into);
+    await git("init", "-q", "--object-format=sha1", into);
     const { code, stderr } = await runGit(["-C", into, "-c", `protocol.version=${version}`, "fetch", "-q", flag, url, "main"]);
     expect({ code, stderr }).toEqual({ code: 128, stderr: expect.stringContaining(reason) as string });
     expect(stderr).not.toMatch(/HTTP|curl/);

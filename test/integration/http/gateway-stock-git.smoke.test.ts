@@ -14,9 +14,9 @@ let base: string;
 beforeEach(async () => {
   base = await mkdtemp(join(tmpdir(), "gateway-git-"));
   const bare = join(base, "root/group/my repo.git");
-  await git("init", "-q", "--bare", "-b", "main", bare);
+  await git("init", "-q", "--object-format=sha1", "--bare", "-b", "main", bare);
   await git("-C", bare, "config", "http.receivepack", "true");
-  await git("init", "-q", "-b", "main", join(base, "work"));
+  await git("init", "-q", "--object-format=sha1", "-b", "main", join(base, "work"));
   await writeFile(join(base, "work/file"), "content\n");
   await git("-C", join(base, "work"), "add", ".");
   await git("-C", join(base, "work"), "commit", "-q", "-m", "first");

@@ -39,7 +39,7 @@ export async function makeImportTree(root: string, options: { readonly small: nu
 }
 
 async function makeTemplate(dir: string): Promise<string[]> {
-  await git("init", "--quiet", "--bare", dir);
+  await git("init", "--quiet", "--object-format=sha1", "--bare", dir);
   await fastImport(dir, function* () {
     for (let i = 0; i < commits; i++) yield* commit(i, [[`file-${i % 7}`, Buffer.from(`content ${i}\n`)]]);
   });
@@ -47,7 +47,7 @@ async function makeTemplate(dir: string): Promise<string[]> {
 }
 
 async function makeBig(dir: string, mib: number): Promise<void> {
-  await git("init", "--quiet", "--bare", "--initial-branch=main", dir);
+  await git("init", "--quiet", "--object-format=sha1", "--bare", "--initial-branch=main", dir);
   await fastImport(dir, function* () {
     for (let i = 0; i < mib; i++) yield* commit(i, [[`blob-${i}`, randomBytes(1024 * 1024)]]);
   });

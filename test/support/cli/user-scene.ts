@@ -47,7 +47,8 @@ export class UserScene implements AsyncDisposable {
 
   /** Creates a work tree with one commit on `main`. */
   async init(name: string, files: Files): Promise<string> {
-    await this.user.git(this.path(), "init", "-q", "-b", "main", name);
+    // Tests write ref files that git would refuse to.
+    await this.user.git(this.path(), "-c", "init.defaultRefFormat=files", "init", "-q", "--object-format=sha1", "-b", "main", name);
     await this.commit(this.path(name), files);
     return this.path(name);
   }

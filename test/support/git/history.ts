@@ -11,7 +11,7 @@ export function makeHistory(dir: string, commits: number): void {
   mkdirSync(dir, { recursive: true });
   const git = (args: string[], input?: Buffer) =>
     execFileSync("git", ["-C", dir, ...args], { input, stdio: ["pipe", "pipe", "inherit"], maxBuffer: 1 << 28 });
-  git(["init", "--quiet", "--initial-branch=main"]);
+  git(["init", "--quiet", "--object-format=sha1", "--initial-branch=main"]);
   const stream: Buffer[] = [];
   const put = (text: string) => void stream.push(Buffer.from(text));
   const data = (text: string) => put(`data ${Buffer.byteLength(text)}\n${text}\n`);

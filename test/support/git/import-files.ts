@@ -16,7 +16,7 @@ export interface ImportedFile {
 /** Makes a bare repository with one commit on `main`. The paths may be ones that no work tree could have. */
 export async function importFiles(dir: string, files: Iterable<ImportedFile>): Promise<void> {
   await mkdir(dir, { recursive: true });
-  await git("init", "-q", "--bare", "-b", "main", dir);
+  await git("init", "-q", "--object-format=sha1", "--bare", "-b", "main", dir);
   const index: string[] = [];
   const blobs = new Map<string, Buffer>();
   for (const { path, content, mode = "100644" } of files) {

@@ -16,7 +16,7 @@ export async function manyPacks(
       encoding: "utf8",
       maxBuffer: 1 << 28,
     });
-  git(["init", "--quiet", "--bare", "."]);
+  git(["init", "--quiet", "--object-format=sha1", "--bare", "."]);
   const commit = (n: number) =>
     `commit refs/heads/main\ncommitter A <a@example.com> ${1_700_000_000 + n} +0000\ndata 1\nc\nM 100644 inline file\ndata <<E\n${n}\nE\n\ncheckpoint\n\n`;
   git(["fast-import", "--quiet"], Array.from({ length: commits }, (_, n) => commit(start + n)).join(""));

@@ -35,9 +35,7 @@ export async function createRefRepo(objectFormat: "sha1" | "sha256" = "sha1"): P
     "refs/tags/a/blob": blob,
     [`refs/tags/${first}`]: side,
   };
-  for (const [name, oid] of Object.entries(refs)) await work.git("update-ref", name, oid);
-  // Git takes names that are not UTF-8, but Node passes it none.
-  await writeFile(Buffer.from(`${work.dir}/.git/refs/heads/\xc2x`, "latin1"), `${side}\n`);
+  await work.setRefs({ ...refs, "refs/heads/\xc2x": side });
   const tag = async (name: string, target: string, type: string, rest: string) => {
     const text = `object ${target}\ntype ${type}\ntag ${name}\ntagger T <t@u> 1450000000 -0200\n${rest}`;
     await writeFile(join(work.dir, "tag"), text);

@@ -53,6 +53,14 @@ export class TempRepo implements AsyncDisposable {
     return { code, stdout: stdout.toString("latin1"), stderr: stderr.toString("latin1") };
   }
 
+  /** Sets refs whose names need not be UTF-8, one character per byte. Node can pass no such argument. */
+  async setRefs(oids: Readonly<Record<string, string>>): Promise<void> {
+    const lines = Object.entries(oids).map(([name, oid]) => `update ${name} ${oid}\n`);
+    const input = Buffer.from(lines.join(""), "latin1");
+    const { code, stderr } = await runProgram("git", ["update-ref", "--stdin"], { cwd: this.dir, env: environment, input });
+    if (code !== 0) throw new Error(`git update-ref exited with ${code}: ${stderr}`);
+  }
+
   /** Writes a file, commits it and returns the commit's id. */
   async commit(name: string, content: string | Uint8Array, message = `Change ${name}`): Promise<string> {
     await writeFile(join(this.dir, name), content);

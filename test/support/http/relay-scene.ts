@@ -44,7 +44,7 @@ export class RelayScene implements AsyncDisposable {
     const owner = (await cluster.owner(path, first)) ?? first;
     const entry = nodes.find((node) => node !== owner) as ClusterNode;
     const scene = new RelayScene(cluster, owner, entry, files?.options.caPath);
-    await git("init", "--quiet", "--initial-branch=main", scene.work);
+    await git("init", "--quiet", "--object-format=sha1", "--initial-branch=main", scene.work);
     return scene;
   }
 

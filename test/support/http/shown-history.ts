@@ -71,7 +71,7 @@ const steps: readonly Step[] = [
 
 /** Makes a small repository for pictures. Returns the id of its last commit. */
 export async function makeShownHistory(dir: string): Promise<string> {
-  await git("init", "--quiet", "--initial-branch=main", dir);
+  await git("init", "--quiet", "--object-format=sha1", "--initial-branch=main", dir);
   for (const { hoursAgo, who, message, files, branch } of steps) {
     if (branch !== undefined) await git("-C", dir, "checkout", "--quiet", "-b", branch);
     for (const [path, content] of Object.entries(files ?? {})) {

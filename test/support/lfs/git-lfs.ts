@@ -49,7 +49,7 @@ export class GitLfsUser {
   /** Creates a repository in which git-lfs keeps all `*.bin` files, with the remote `origin`. */
   async init(dir: string, url: string): Promise<void> {
     mkdirSync(dir, { recursive: true });
-    await this.git(dir, "init", "--quiet", "--initial-branch=main");
+    await this.git(dir, "init", "--quiet", "--object-format=sha1", "--initial-branch=main");
     await this.git(dir, "lfs", "install", "--local");
     await this.git(dir, "lfs", "track", "*.bin");
     await this.git(dir, "remote", "add", "origin", url);

@@ -82,7 +82,7 @@ export async function startScene(): Promise<void> {
   client = kept(new GitalyClient({ addresses: first.server.info.grpc, token: rightSecret }));
   await client.repository.createRepository({ repository: named("template.git") });
   const work = join(fixture.root, "work");
-  await git("init", "-q", "-b", "main", work);
+  await git("init", "-q", "--object-format=sha1", "-b", "main", work);
   await git("-C", work, "commit", "-q", "--allow-empty", "-m", "first");
   await git("-C", work, "push", "-q", `http://ada:${encodeURIComponent(rightSecret)}@${first.server.info.http}/template.git`, "main");
   oid = (await git("-C", work, "rev-parse", "main")).trim();

@@ -167,15 +167,15 @@ test("the config of a protected standalone repository works for stock git, but n
   const caller = new GitalyCaller(server.info);
   const repository = await caller.publish(work);
   const gitDir = join(storage, repository.relativePath);
-  await git("-C", gitDir, "config", "include.path", join(storage, "own-settings"));
+  await git("--git-dir", gitDir, "config", "include.path", join(storage, "own-settings"));
   const change = (patterns: object) => caller.call("gitaly_gossip.v1.ClusterService/SetProtection", { repository, ...patterns });
   const parsesFromStdin = async () =>
     (await runGit(["config", "--file=-", "--list"], { input: readFileSync(join(gitDir, "config")) })).code === 0;
   const patterns = [bytes("refs/heads/main"), bytes("refs/heads/topic")];
   for (const pattern of patterns) await change({ protect: [pattern] });
   expect(await parsesFromStdin()).toBe(false);
-  expect(await git("-C", gitDir, "rev-parse", "main")).toBe(`${commits.second}\n`);
+  expect(await git("--git-dir", gitDir, "rev-parse", "main")).toBe(`${commits.second}\n`);
   await change({ unprotect: patterns });
   expect(await parsesFromStdin()).toBe(true);
-  expect(await git("-C", gitDir, "config", "--get-all", "include.path")).toBe(`${join(storage, "own-settings")}\n`);
+  expect(await git("--git-dir", gitDir, "config", "--get-all", "include.path")).toBe(`${join(storage, "own-settings")}\n`);
 });

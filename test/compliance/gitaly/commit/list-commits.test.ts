@@ -1,7 +1,6 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, expect, test } from "vitest";
 import { historyStartSeconds } from "../../../support/git/history-repo.ts";
-import { runGit } from "../../../support/git/stock-git.ts";
 import { TempRepo } from "../../../support/git/temp-repo.ts";
 import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 import { commitIds, PublishedHistory } from "../../../support/grpc/published-history.ts";
@@ -65,8 +64,7 @@ onEachKindOfNode((node) => {
     const first = await work.commit("a", pointer);
     const second = await work.commit("b", "two");
     await work.git("branch", "caf\u00e9", second);
-    const input = bytes(`create refs/heads/caf\xe9 ${first}\n`);
-    expect(await runGit(["update-ref", "--stdin"], { cwd: work.dir, input })).toMatchObject({ code: 0 });
+    await work.setRefs({ "refs/heads/caf\xe9": first });
     const repository = await node.publish(work);
     const latin1 = { repository, revisions: [bytes("caf\xe9")] };
     expect(commitIds(await node.messages(method, latin1))).toEqual([first]);

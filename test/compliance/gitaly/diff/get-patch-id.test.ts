@@ -17,7 +17,7 @@ onEachKindOfNode((node) => {
     };
     const stock = async (...args: string[]) => {
       const input = Buffer.from(`${await work.git("diff", "--full-index", ...args)}\n`, "latin1");
-      return execFileSync("git", ["patch-id", "--verbatim"], { input }).toString().split(" ")[0];
+      return execFileSync("git", ["patch-id", "--verbatim"], { input, cwd: work.dir }).toString().split(" ")[0];
     };
     expect(await ask(left, "main")).toBe(await stock(left, right));
     expect(await ask(left, "main", true)).toBe(await stock("-U0", left, right));

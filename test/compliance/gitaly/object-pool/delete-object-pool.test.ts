@@ -24,7 +24,7 @@ onEachKindOfNode((node) => {
     await node.call("gitaly.RepositoryService/OptimizeRepository", { repository, strategy: "STRATEGY_EAGER" });
     await call("DeleteObjectPool", { objectPool });
     await using clone = await TempRepo.create({ init: false });
-    await clone.git("clone", "-q", "--bare", node.urlOf(repository), ".");
+    await clone.git("clone", "-q", "--bare", node.urlOf(repository), ".git");
     expect(await clone.git("rev-parse", "main")).toBe(tip);
   });
 });

@@ -17,7 +17,7 @@ onEachKindOfNode((node) => {
     expect(await poolOf(repository)).toBeUndefined();
     await call("DeleteObjectPool", { objectPool });
     await using clone = await TempRepo.create({ init: false });
-    await clone.git("clone", "-q", "--bare", node.urlOf(repository), ".");
+    await clone.git("clone", "-q", "--bare", node.urlOf(repository), ".git");
     await clone.git("fsck", "--strict");
     expect(await clone.git("rev-parse", "main")).toBe(tip);
   });

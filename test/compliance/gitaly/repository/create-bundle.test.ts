@@ -17,8 +17,8 @@ onEachKindOfNode((node) => {
     await using target = await TempRepo.create({ init: false });
     await writeFile(join(target.dir, "all.bundle"), Buffer.concat(messages.map(({ data }: Message) => data)));
     await target.git("clone", "-q", "--mirror", "all.bundle", "clone");
-    expect(await target.git("-C", "clone", "for-each-ref")).toBe(await work.git("for-each-ref"));
-    expect(await target.git("-C", "clone", "symbolic-ref", "HEAD")).toBe("refs/heads/main");
+    expect(await target.git("--git-dir", "clone", "for-each-ref")).toBe(await work.git("for-each-ref"));
+    expect(await target.git("--git-dir", "clone", "symbolic-ref", "HEAD")).toBe("refs/heads/main");
   });
 
   test("an empty repository gives no bundle", async () => {

@@ -25,7 +25,7 @@ onEachKindOfNode((node) => {
     expect(await node.call(method, [{ repository }, { data }])).toEqual({});
     expect(await work.git("ls-remote", "--symref", node.urlOf(repository))).toBe(await work.git("ls-remote", "--symref", "stock"));
     await work.git("clone", "-q", "--mirror", node.urlOf(repository), "ours");
-    await work.git("-C", "ours", "fsck", "--strict");
+    await work.git("--git-dir", "ours", "fsck", "--strict");
     expect(await node.failure(method, [{ repository }, { data }])).toMatchObject({ code: status.ALREADY_EXISTS });
   });
 

@@ -28,17 +28,17 @@ onEachKindOfNode((node) => {
     await work.git("push", "-q", "--mirror", node.urlOf(repository));
     await using target = await TempRepo.create({ init: false });
     await unpack(repository, join(target.dir, "snapshot"));
-    await target.git("-C", "snapshot", "fsck", "--strict");
+    await target.git("--git-dir", "snapshot", "fsck", "--strict");
     await target.git("clone", "-q", "--mirror", join(target.dir, "snapshot"), "clone");
-    expect(await target.git("-C", "clone", "for-each-ref")).toBe(await work.git("for-each-ref"));
-    expect(await target.git("-C", "snapshot", "symbolic-ref", "HEAD")).toBe(await work.git("symbolic-ref", "HEAD"));
+    expect(await target.git("--git-dir", "clone", "for-each-ref")).toBe(await work.git("for-each-ref"));
+    expect(await target.git("--git-dir", "snapshot", "symbolic-ref", "HEAD")).toBe(await work.git("symbolic-ref", "HEAD"));
   });
 
   test("an empty repository, and errors", async () => {
     await using target = await TempRepo.create({ init: false });
     const repository = await node.create();
     await unpack(repository, join(target.dir, "snapshot"));
-    expect(await target.git("-C", "snapshot", "symbolic-ref", "HEAD")).toBe("refs/heads/main");
+    expect(await target.git("--git-dir", "snapshot", "symbolic-ref", "HEAD")).toBe("refs/heads/main");
     expect(await node.failure(method, { repository: { ...repository, relativePath: "none.git" } })).toMatchObject({
       code: status.NOT_FOUND,
     });

@@ -19,7 +19,7 @@ onEachKindOfNode((node) => {
     }
     expect(await node.call(method, { repository: await node.create(), strategy: "STRATEGY_EAGER" })).toEqual({});
     await using clone = await TempRepo.create({ init: false });
-    await clone.git("clone", "-q", "--bare", node.urlOf(repository), ".");
+    await clone.git("clone", "-q", "--bare", node.urlOf(repository), ".git");
     await clone.git("fsck", "--strict");
     expect(await clone.git("rev-parse", "main")).toBe(await work.git("rev-parse", "main"));
   });
