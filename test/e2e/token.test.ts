@@ -12,6 +12,7 @@ import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGital
 
 // Nodes with a token, as an operator runs them, one with a second process. The last test searches all that they and the commands have said.
 const secret = "correct-horse-battery-staple";
+const next = `${secret}-next`;
 const root = mkdtempSync(join(tmpdir(), "token-"));
 const tokenFile = join(root, "token");
 const env = { GITALY_LOGGING_LEVEL: "debug", GITALY_DATABASE_URL: "postgres://nobody@127.0.0.1:1/none" };
@@ -31,7 +32,7 @@ const addr = (i: number) => ["--addr", `http://${facts[i]?.grpc}`];
 beforeAll(async () => {
   // As Notepad saves it.
   writeFileSync(tokenFile, `\uFEFF${secret}\r\n`, { mode: 0o600 });
-  nodes.push(startGitaly(join(root, "n1"), ["--token-file", tokenFile, "--processes", "2"], env));
+  nodes.push(startGitaly(join(root, "n1"), ["--token-file", tokenFile, "--processes", "2"], { ...env, GITALY_AUTH_SECOND_TOKEN: next }));
   facts.push((await nodes[0]?.ready()) as ReadyFacts);
   // The other one has the token from its environment.
   nodes.push(startGitaly(join(root, "n2"), ["--join-addr", `${facts[0]?.grpc}`], { ...env, GITALY_AUTH_TOKEN: `${secret}\n` }));
@@ -53,6 +54,16 @@ test("commands have the token from a file or from the environment, and ask the o
   };
   await until("the cluster has three members", async () => (await members(["--token-file", tokenFile], {})) === 3);
   expect(await members([], { GITALY_AUTH_TOKEN: secret })).toBe(3);
+});
+
+test("the second token works in both processes of the node that has it, and status calls that a rotation", async () => {
+  const { stdout } = await run("members", ["members", "--json", ...addr(0)], { GITALY_AUTH_TOKEN: secret });
+  const others = (JSON.parse(stdout) as { grpc: string }[]).map(({ grpc }) => grpc).filter((grpc) => grpc !== facts[1]?.grpc);
+  expect(others).toHaveLength(2);
+  for (const grpc of others) {
+    const status = await run("next", ["status", "--addr", grpc], { GITALY_AUTH_TOKEN: next });
+    expect(status.stdout).toMatch(/^note +settings.* auth\.token differs .* rotation in progress$/m);
+  }
 });
 
 test("a token file may be UTF-16 or end in blank lines, and --addr takes what members prints", async () => {

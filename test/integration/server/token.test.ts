@@ -1,9 +1,10 @@
-import { existsSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
+import { runChecks } from "../../../src/server/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { until } from "../../support/base/until.ts";
 import { nodeCommand } from "../../support/cli/node-command.ts";
@@ -175,4 +176,21 @@ test("at every moment of a rotation, each node admits and relays its two tokens,
     const series = [expect.stringMatching(/protocol="grpc"} [1-9]/), 'gitaly_second_token_requests_total{protocol="http"} 2'];
     expect(counted).toEqual(tokens.length === 2 ? series : []);
   }
+});
+
+test("status and check fail alike while auth.transitioning opens a listener beyond loopback, and the node serves", async () => {
+  const storage = join(nodes.root, "storage");
+  mkdirSync(storage);
+  const toml = `insecure = true\nstorage = [{ name = "default", path = "${storage}" }]`;
+  const flags = { "http-addr": "0.0.0.0:0" };
+  const node = await nodes.start("n1", flags, { env: transitioning("one"), toml });
+  await node.server.whenReady(neverAborted);
+  const { code, stdout } = await nodeCommand(node.server.info.grpc, ["status", "--json"]);
+  const failures = [];
+  for await (const check of runChecks(nodes.config("n1", flags, transitioning("one"), toml))) if (!check.ok) failures.push(check);
+  expect(failures).toEqual([{ name: "authentication", ok: false, message: expect.stringContaining("admits anyone to HTTP") }]);
+  expect([code, JSON.parse(stdout)]).toMatchObject([
+    1,
+    { state: "ready", checks: expect.arrayContaining([expect.objectContaining(failures[0])]) },
+  ]);
 });
