@@ -10,8 +10,6 @@ x-node: &node
   # node-1 builds the image for all three.
   image: gitaly-gossip:checkout
   pull_policy: never
-  # Reaps the orphaned processes of hooks.
-  init: true
   command: ["serve", "--join-addr", "http://node-1:8075", "--join-addr", "http://node-2:8075", "--join-addr", "http://node-3:8075"]
   environment: &node-environment
     GITALY_DATA_DIR: /var/lib/gitaly
@@ -22,7 +20,7 @@ x-node: &node
     # Redirects and signed URLs would name hosts that resolve only inside the Compose network.
     GITALY_ROUTING_HTTP: relay
     GITALY_LFS_SIGNED_URLS: "false"
-    GITALY_OBJECT_STORAGE_URL: s3://gitaly/cluster?endpoint=http://s3:9000&region=us-east-1&forcePathStyle=true
+    GITALY_OBJECT_STORAGE_URL: s3://gitaly/cluster?endpoint=http://s3:8333&region=us-east-1&forcePathStyle=true
     AWS_ACCESS_KEY_ID: gitaly
     AWS_SECRET_ACCESS_KEY: only-for-trying
     GITALY_DATABASE_URL: postgres://gitaly:only-for-trying@db-primary/gitaly
@@ -55,13 +53,25 @@ services:
     environment: { <<: *node-environment, GITALY_NODE_NAME: node-3, GITALY_ADVERTISE_HOST: node-3 }
 
   s3:
-    # MinIO removed its images from Docker Hub. Quay has the same tags.
-    image: quay.io/minio/minio:RELEASE.2025-09-07T16-13-09Z
-    # A directory on the server's disk is a bucket.
-    entrypoint: ["sh", "-c", "mkdir -p /var/lib/minio/gitaly && exec minio server /var/lib/minio"]
-    environment: { MINIO_ROOT_USER: gitaly, MINIO_ROOT_PASSWORD: only-for-trying }
-    volumes: ["s3:/var/lib/minio"]
-    healthcheck: { test: ["CMD", "mc", "ready", "local"], interval: 5s, retries: 12 }
+    image: chrislusf/seaweedfs:4.18
+    command:
+      - server
+      - -s3
+      # Only the S3 gateway asks for credentials, so the master, the volume server and the filer stay on loopback.
+      - -ip=127.0.0.1
+      - -s3.ip.bind=0.0.0.0
+      - -s3.port.iceberg=0
+      - -master.peers=none
+      # A bucket takes several volumes. The default derives their number from the free space, and leaves too few on a small disk.
+      - -volume.max=200
+    environment: { AWS_ACCESS_KEY_ID: gitaly, AWS_SECRET_ACCESS_KEY: only-for-trying }
+    volumes: ["s3:/data"]
+    healthcheck:
+      # Writes an object. The first write creates the bucket.
+      test: ["CMD", "curl", "-fsS", "--aws-sigv4", "aws:amz:us-east-1:s3", "-u", "gitaly:only-for-trying",
+        "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD", "-X", "PUT", "-d", "ok", "http://127.0.0.1:8333/gitaly/health"]
+      interval: 5s
+      retries: 24
 
   db-primary:
     image: postgres:17

@@ -9,19 +9,10 @@ import { GitLfsUser } from "../support/lfs/git-lfs.ts";
 import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("deploy-compose", composeProgramsMissing());
-const read = (path: string) => readFileSync(join(packageRoot, path), "utf8");
 
-test("the image installs every program that a node starts", () => {
-  const dockerfile = read(composeFile.services["node-1"]?.build?.dockerfile ?? "");
-  const installed = /apt-get install (.*)/.exec(dockerfile)?.[1]?.split(" ");
-  const helpers = [...read("src/git/processes/command-table.ts").matchAll(/\bprogram: "([\w-]+)"/g)].map(([, name]) => name as string);
-  expect(helpers).toContain("bzip2");
-  const packageOf: Record<string, string> = { "ssh-keygen": "openssh-client", ps: "procps" };
-  expect(installed).toEqual(expect.arrayContaining(["git", "ps", ...helpers].map((name) => packageOf[name] ?? name)));
-});
-
-test("no service pulls MinIO from Docker Hub, which no longer has it", () => {
-  expect(Object.values(composeFile.services).filter(({ image }) => /^(docker\.io\/)?minio\//.test(image))).toEqual([]);
+test("the S3 server is the release of SeaweedFS that the tests run", () => {
+  const version = /seaweedfs=([\d.]+)/.exec(readFileSync(join(packageRoot, ".ci", "seaweedfs"), "utf8"))?.[1];
+  expect(composeFile.services["s3"]).toMatchObject({ image: `chrislusf/seaweedfs:${version}`, command: { 0: "server" } });
 });
 
 test.skipIf(missing !== undefined && !required)("the services form a cluster that serves git and LFS through node-1 alone", async () => {

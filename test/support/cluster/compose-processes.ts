@@ -29,7 +29,7 @@ const run = promisify(execFile);
 const postgresRoot = "/usr/lib/postgresql";
 const PATH = [
   dirname(process.execPath),
-  join(packageRoot, "node_modules", ".cache", "gitaly-gossip", "minio", "bin"),
+  join(packageRoot, "node_modules", ".cache", "gitaly-gossip", "seaweedfs", "bin"),
   ...(existsSync(postgresRoot) ? readdirSync(postgresRoot).map((version) => join(postgresRoot, version, "bin")) : []),
   process.env["PATH"],
 ].join(":");
@@ -45,6 +45,9 @@ const postgresEntrypoint = `set -e
   for script; do eval "$script"; done
   exec postgres`;
 
+/** What the entrypoint of SeaweedFS's image makes of the argument `server`, if `-volume.max` follows. */
+const seaweedfsServer = ["env", "GODEBUG=fips140=on", "weed", "-logtostderr=true", "server", "-dir=.", "-master.volumeSizeLimitMB=1024"];
+
 /** Gives a service the other services' host names, and empty volumes: they all lie below /var/lib. */
 const container = `set -e
   mount --bind "$0" /etc/hosts
@@ -56,7 +59,7 @@ const container = `set -e
 /** The reason why the services cannot run on this machine; undefined if they can. */
 export function composeProgramsMissing(): string | undefined {
   if (process.getuid?.() !== 0) return "network namespaces need root";
-  const programs = ["minio", "pg_basebackup", "redis-server", "git-lfs", "curl", "ip", "tc"];
+  const programs = ["weed", "pg_basebackup", "redis-server", "git-lfs", "curl", "ip", "tc"];
   const absent = programs.filter((name) => spawnSync("sh", ["-c", `command -v ${name}`], { env: { PATH } }).status !== 0);
   return absent.length > 0 ? `not installed: ${absent.join(", ")}` : undefined;
 }
@@ -65,16 +68,10 @@ export function composeProgramsMissing(): string | undefined {
 function commandOf({ image, entrypoint, command = [], configs = [] }: Service): readonly string[] {
   if (image.startsWith("gitaly-gossip:")) return [...gitaly, ...command];
   if (image.startsWith("redis:")) return ["redis-server", "--protected-mode", "no"];
-  if (!image.startsWith("postgres:")) return [...(entrypoint ?? []), ...command];
+  if (image.startsWith("chrislusf/seaweedfs:")) return [...seaweedfsServer, ...command.slice(1)];
   const scripts = configs.map(({ source }) => composeFile.configs[source]?.content ?? "");
   const asPostgres = ["setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"];
   return [...asPostgres, ...(entrypoint ?? ["bash", "-c", postgresEntrypoint, "entrypoint", ...scripts])];
-}
-
-function healthCheckOf({ healthcheck }: Service): readonly string[] {
-  const [, ...command] = healthcheck.test;
-  // MinIO's client is in its image, but not in the package of the server.
-  return command[0] === "mc" ? ["curl", "--fail", "http://127.0.0.1:9000/minio/health/cluster"] : command;
 }
 
 /** The services of docker-compose.yml as plain processes, each in its own network, mount and PID namespace. */
@@ -126,7 +123,7 @@ export class ComposeProcesses implements AsyncDisposable {
     for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk) => (output += chunk));
     const isHealthy = () => {
       if (child.exitCode !== null) throw new Error("it exited");
-      return this.#exec(name, healthCheckOf(service)).then(
+      return this.#exec(name, service.healthcheck.test.slice(1)).then(
         () => true,
         () => false,
       );
