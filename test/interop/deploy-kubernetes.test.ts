@@ -19,6 +19,7 @@ interface Container {
 interface StatefulSet extends KubernetesObject {
   readonly spec: {
     readonly serviceName: string;
+    readonly podManagementPolicy: string;
     readonly template: {
       readonly metadata: { readonly labels: Readonly<Record<string, string>> };
       readonly spec: {
@@ -69,6 +70,8 @@ describe.skipIf(missing !== undefined && !required)("the manifests in docs/deplo
     const config = loadConfig(configInput({ toml: data["gitaly.toml"] ?? "", env: { ...secret, ...given } }));
 
     expect(enableServiceLinks).toBe(false);
+    expect(spec.podManagementPolicy).toBe("Parallel");
+    expect(config).toMatchObject({ git: { maxChildren: 24, maxProcessBytes: 2 ** 30 }, storage: { compactions: 1 } });
     expect(terminationGracePeriodSeconds * 1000).toBeGreaterThan(config.drainLingerMs + config.gracefulRestartTimeoutMs);
     const portOf = (name: string) => ports.find((port) => port.name === name)?.containerPort;
     expect([portOf("grpc"), portOf("http"), portOf("gossip")]).toEqual([config.grpc?.port, config.http.port, config.gossip.port]);

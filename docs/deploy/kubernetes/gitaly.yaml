@@ -26,6 +26,14 @@ data:
     # Below the size of the volume.
     max_bytes = "40GiB"
 
+    # For the memory limit of 4Gi: Kubernetes kills the whole container if its processes together exceed that.
+    [git]
+    max_processes = 24
+    max_process_bytes = "1GiB"
+
+    [storage]
+    compactions = 1
+
     [routing]
     # A redirect would name a pod IP, which external clients cannot reach.
     http = "relay"
@@ -68,8 +76,8 @@ spec:
   replicas: 3
   selector:
     matchLabels: { app: gitaly }
-  # Pods start and stop one at a time, so that each can hand over its repositories.
-  podManagementPolicy: OrderedReady
+  # With OrderedReady, one unready pod would stop the replacement of all later ones. Rolling updates still go one pod at a time.
+  podManagementPolicy: Parallel
   template:
     metadata:
       labels: { app: gitaly }
@@ -78,8 +86,6 @@ spec:
       terminationGracePeriodSeconds: 90
       # Service links would add GITALY_* variables, which collide with the configuration keys.
       enableServiceLinks: false
-      # Lets the pause container reap the orphaned processes of hooks.
-      shareProcessNamespace: true
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000

@@ -68,6 +68,18 @@ describe.skipIf(skip).concurrent("nodes advertise addresses that their peers rea
     await cluster.pushAndClone(paths, first, second);
   });
 
+  test("pods that start together, while their Service's name leads each only to itself", async ({ expect }) => {
+    await using cluster = await open();
+    const { all } = cluster.hosts;
+    const record = ({ address }: (typeof all)[number]) => `${address} gitaly-nodes`;
+    await cluster.configure();
+    for (const host of all) host.setHostsFile([record(host)]);
+    await Promise.all(all.map((host) => cluster.serve(host, `--join-addr http://gitaly-nodes:8075 --advertise-host ${host.address}`)));
+    expect(await cluster.ringSize()).toBe(0);
+    for (const host of all) host.setHostsFile(all.map(record));
+    await expectOneSoundRing(cluster, expect);
+  });
+
   test("a first address that works stays, although the join came over another network", async ({ expect }) => {
     await using cluster = await open(2);
     await Promise.all(cluster.hosts.all.map((host, i) => host.must(`ip addr add 198.19.1.${i + 1}/24 dev eth0`)));
