@@ -15,6 +15,7 @@ export { Backoff, backoffMs, withJitter } from "./backoff.ts";
 export { BatchQueue } from "./batch-queue.ts";
 export { type ByteString, compareUtf8, displayText, foldCase, sameBytes, toByteString, trimBytes, trimTrailing } from "./bytes.ts";
 export { type Caller, unknownCaller } from "./caller.ts";
+export { findCgroupHierarchy, withAncestors } from "./cgroup-hierarchy.ts";
 export {
   afterPollPhase,
   backgroundClock,

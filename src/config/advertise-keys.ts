@@ -47,6 +47,13 @@ function isNetwork(value: string): boolean {
 
 /** The keys for reverse proxies in front of the HTTP listener. */
 export const proxyKeys = {
+  "http.public_url": key(
+    "url",
+    httpUrl,
+    "The address that clients use for all nodes, such as a load balancer's. Commands print it, and LFS over SSH is sent to it. Nodes do not use it among themselves.",
+    undefined,
+    { unset: "the node's own URL" },
+  ),
   "http.trusted_proxies": key(
     "list",
     list(network),

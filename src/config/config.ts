@@ -228,6 +228,8 @@ export interface Config {
     readonly names: readonly string[];
     /** The networks of the proxies whose `X-Forwarded-*` headers apply, such as `10.0.0.0/8`. Default: none. */
     readonly trustedProxies?: readonly string[] | undefined;
+    /** The base URL that clients use for all nodes. Default: the node's own. */
+    readonly publicUrl?: string | undefined;
   };
   readonly limits: CallLimitsOptions;
   /** The audit log. */

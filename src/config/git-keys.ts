@@ -10,7 +10,12 @@ const count = integer(0, 65_536);
 /** The keys of `[cgroups]`. They are Gitaly's. */
 const cgroupKeys = {
   "cgroups.mountpoint": key("path", text(), "Where the cgroup file system (v1 or v2) is mounted.", "/sys/fs/cgroup"),
-  "cgroups.hierarchy_root": key("string", text(), "The cgroup below which the node creates its own. It must be writable.", "gitaly"),
+  "cgroups.hierarchy_root": key(
+    "string",
+    text(),
+    "The cgroup below which the node creates its own. It must be writable, and in cgroup v2 contain the node.",
+    "gitaly",
+  ),
   "cgroups.memory_bytes": key("integer", bytes, "Memory limit of all git processes together. 0 sets none.", 0),
   "cgroups.cpu_shares": key("integer", amount, "CPU shares of all git processes together. 0 sets none.", 0),
   "cgroups.cpu_quota_us": key("integer", amount, "CPU microseconds per 100 ms of all git processes together. 0 sets no limit.", 0),
@@ -28,14 +33,16 @@ export const gitKeys = {
   "git.max_object_bytes": key("size", size, "Maximum uncompressed size of a pushed object.", undefined, {
     unset: "no limit",
   }),
-  "git.max_processes": key("integer", integer(4, 65_536), "Maximum number of concurrent git processes for requests.", 64),
+  "git.max_processes": key("integer", integer(4, 65_536), "Maximum number of concurrent git processes for requests.", undefined, {
+    unset: "64; under a memory limit, one per 128 MiB, from 8 to 64",
+  }),
   "git.max_process_wait": key("duration", duration(1, 24 * hourMs), "How long a request may wait for a git process.", "1m"),
   "git.max_process_bytes": key(
     "size",
     size.refine((bytes) => bytes >= 2 ** 28, "must be at least 256MiB"),
     "Memory limit of one git process, without mapped packs. Commands that read a part of a repository get a quarter of it.",
     undefined,
-    { unset: "half of the memory, at least 1 GiB" },
+    { unset: "half of the memory, at least 1 GiB; under a memory limit, half of that, at least 256 MiB" },
   ),
   "git.config": key(
     "tables",

@@ -19,6 +19,7 @@ export function httpAccessConfig(value: ValueOf, passwordFile: string | undefine
     tokenKeys: value("http.token_keys"),
     names: value("http.names"),
     trustedProxies: value("http.trusted_proxies"),
+    publicUrl: value("http.public_url"),
   };
 }
 

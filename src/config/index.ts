@@ -4,6 +4,7 @@ export type { Config, JoinAddress, ListenAddress, StorageDirectory } from "./con
 export { initialConfig } from "./initial-config.ts";
 export { loadConfig } from "./load-config.ts";
 export type { ConfigInput } from "./merge.ts";
+export { defaultDataDir } from "./paths.ts";
 export { completeConfig } from "./program/complete-config.ts";
 export type { ServerConfig } from "./program/server-config.ts";
 export { showConfig } from "./show-config.ts";

@@ -196,7 +196,7 @@ export const keys = {
     integer(0, 64),
     "Concurrent compactions on this node; 0 leaves compaction to other nodes. Each uses one CPU core, at lower priority than requests, and disk space for a second copy.",
     undefined,
-    { unset: "a quarter of the CPU cores, at least 1" },
+    { unset: "a quarter of the CPU cores, at most one per 4 GiB of a memory limit, and at least 1" },
   ),
 
   ...clusterKeys,

@@ -1,4 +1,5 @@
-import { resolve } from "node:path";
+import { homedir } from "node:os";
+import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expandPath, type PathContext, socketPathOf } from "../base/index.ts";
 import { type KeyName, keys } from "./keys.ts";
@@ -30,4 +31,9 @@ export function withPathsExpanded(
     return keys[key].kind === "path" ? expand(raw) : raw;
   };
   return { raw: expanded(), problems };
+}
+
+/** The data directory if none is configured: `$XDG_DATA_HOME/gitaly` or `~/.local/share/gitaly`. */
+export function defaultDataDir(env: NodeJS.ProcessEnv): string {
+  return join(env["XDG_DATA_HOME"] || join(homedir(), ".local", "share"), "gitaly");
 }

@@ -92,7 +92,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
   const program = new GitProgram(all.binPath);
   const dir = await privateDir(all.tempDir);
   const spawner = createSpawner(all, dir, logger);
-  const cgroups = all.cgroups && Cgroups.open(all.cgroups, { random: deps.random, logger });
+  const cgroups = all.cgroups && (await Cgroups.open(all.cgroups, { ...deps, logger }));
   const release = async () => {
     await spawner[Symbol.asyncDispose]();
     cgroups?.[Symbol.dispose]();
@@ -132,6 +132,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     return {
       version,
       checkProgram: programCheck(gate, program, all.binPath, version),
+      cgroups,
       signer,
       packer,
       memory,

@@ -13,6 +13,7 @@ import type { ReadObjectOptions } from "./objects/object-reader.ts";
 import type { ReadCommand } from "./objects/read-command.ts";
 import type { GcOptions } from "./packing/gc.ts";
 import type { Packer } from "./packing/packer.ts";
+import type { Cgroups } from "./processes/cgroups.ts";
 import type { HookRun } from "./processes/run-hook.ts";
 import type { ProgramOutput } from "./processes/run-interactive.ts";
 import type { ChildExit } from "./processes/spawner.ts";
@@ -50,6 +51,8 @@ export interface Git extends AsyncDisposable {
   checkProgram(signal: AbortSignal, mustRun: boolean): Promise<string>;
   /** The number of children currently serving calls. */
   readonly running: number;
+  /** Undefined unless `[cgroups]` is enabled. */
+  readonly cgroups?: Pick<Cgroups, "problem" | "task"> | undefined;
   readonly signer: Signer;
   readonly packer: Pick<Packer, keyof Packer>;
   /** What buffered requests draw on. */

@@ -13,7 +13,7 @@ import {
   systemRandom,
 } from "../base/index.ts";
 import { joinTargets, MemberViews, NodeStatus, readPersistedPorts, reservedPorts } from "../cluster/index.ts";
-import type { Config } from "../config/index.ts";
+import { type Config, defaultDataDir } from "../config/index.ts";
 import { createGit } from "../git/index.ts";
 import { bindUdpTcp } from "../gossip/index.ts";
 import { ScriptFinder } from "../hooks/index.ts";
@@ -26,7 +26,7 @@ import { TaskMonitor } from "../tasks/index.ts";
 import { checkStorages } from "./check-storages.ts";
 import { CloseStack, dispose, disposeAsync } from "./close-stack.ts";
 import { ClusteredMode } from "./clustered/clustered-mode.ts";
-import { chooseDataDir, dataDirInStorage, defaultDataDir } from "./data-dir/choose-data-dir.ts";
+import { chooseDataDir, dataDirInStorage } from "./data-dir/choose-data-dir.ts";
 import type { DataDirLock } from "./data-dir/data-dir-lock.ts";
 import { chooseNodeName, persistNodeName } from "./data-dir/node-name.ts";
 import type { GitalyServer } from "./gitaly-server.ts";
@@ -172,6 +172,7 @@ async function openParts(config: Config, identity: Identity, environment: Enviro
   const memory = openMemoryBudget(metrics);
   const gitOptions = { ...config.git, tempDir: join(dataDir, "git") };
   const git = closing.use("git", await createGit(gitOptions, { clock, random, logger, metrics, tracer, tasks, memory }), disposeAsync);
+  if (git.cgroups) closing.run(git.cgroups.task);
   const tls = await NodeTls.open(config.tls, { clock, random, logger, metrics, tasks });
   if (tls.task) closing.run(tls.task);
   const audit = openAuditLog(config, name, { clock, logger, metrics });

@@ -25,11 +25,13 @@ interface NodeFactsDeps {
   readonly disks: DiskWatch;
   readonly authentication: readonly NodeCheck[];
   readonly localChecks: LocalChecks;
+  /** `http.public_url`. */
+  readonly publicUrl: string | undefined;
   readonly listeners: () => ListenerFacts;
 }
 
 /** The tasks of other components whose results are checks, and that are cheap to run early. */
-const watchesLocalState = /^(?:cache_check|storage_check|tls_reload)$|^disk_check:/;
+const watchesLocalState = /^(?:cgroups|cache_check|storage_check|tls_reload)$|^disk_check:/;
 
 /** What the services report about the node itself. */
 export function nodeFacts({ name, git, clock, status, tasks }: NodeParts, deps: NodeFactsDeps): NodeFacts {
@@ -43,7 +45,7 @@ export function nodeFacts({ name, git, clock, status, tasks }: NodeParts, deps: 
     clusterId: () => mode.presence?.clusterId ?? "",
     locations: () => mode.presence?.locations ?? { objectStorage: "", database: "" },
     storages: () => {
-      const { httpUrl } = listeners();
+      const httpUrl = deps.publicUrl ?? listeners().httpUrl;
       return storageNames.map((storage, index) => ({ name: storage, httpUrl: index === 0 ? httpUrl : storageUrl(httpUrl, storage) }));
     },
     storageStatuses: () => mode.presence?.repositories.storages ?? [],
@@ -67,6 +69,7 @@ export function nodeFacts({ name, git, clock, status, tasks }: NodeParts, deps: 
       ...(mode.presence?.repositories.checks ?? []),
       ...localChecks.checks,
       ...disks.checks,
+      ...(git.cgroups ? [{ name: "cgroups", ok: git.cgroups.problem === "", message: git.cgroups.problem }] : []),
       ...failed("background_tasks", tasks.problems.join(" | ")),
     ],
     refreshChecks: async (signal) => {

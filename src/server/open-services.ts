@@ -94,7 +94,16 @@ export async function openServices(
     bootstrap: (storeProbe, signal) => mode.presence?.bootstrap(storeProbe, signal),
     database: () => mode.presence?.database,
 
-    node: nodeFacts(parts, { mode, standalone, storageNames, disks, localChecks, listeners, authentication: checkAuthentication(config) }),
+    node: nodeFacts(parts, {
+      mode,
+      standalone,
+      storageNames,
+      disks,
+      localChecks,
+      listeners,
+      publicUrl: config.httpAccess.publicUrl,
+      authentication: checkAuthentication(config),
+    }),
     settings: await openSettingsCheck(config, parts, mode, httpAccess),
     drain: () => {
       status.drainRequested.resolve();
@@ -115,7 +124,8 @@ function refuseTokens(): never {
 export function openHttpAccess(config: Config, deps: Omit<HttpAccessDeps, "post">): Promise<HttpAccess> {
   const { http, https, advertiseHost, advertiseHttp, httpAccess, auth } = config;
   const { clock, random, logger, metrics, tokens } = deps;
-  const advertised = [https?.host, advertiseHost, advertiseHttp && new URL(advertiseHttp).hostname].filter((name) => name !== undefined);
+  const urlHosts = [advertiseHttp, httpAccess.publicUrl].map((url) => url && new URL(url).hostname);
+  const advertised = [https?.host, advertiseHost, ...urlHosts].filter((name) => name !== undefined);
   const names = [hostname(), http.host, ...advertised, ...httpAccess.names];
   // While the token is being introduced, an owner may not have it yet.
   const [sentTokens, unsentRelayKeys] = auth.transitioning ? [[], acceptedTokens(auth)] : [acceptedTokens(auth), []];

@@ -3,9 +3,9 @@ import { pathToFileURL } from "node:url";
 import { abortable, CodedError, neverAborted, ProcessKeepAlive, startDeadline, systemClock, systemRandom } from "../base/index.ts";
 import { locateBinaries } from "../catalog/index.ts";
 import { checkNotMovedFrom, hasClusterId, memoryOf } from "../cluster/index.ts";
-import type { Config, StorageDirectory } from "../config/index.ts";
+import { type Config, defaultDataDir, type StorageDirectory } from "../config/index.ts";
 import { createLoadBalancer, serverNames } from "../db/index.ts";
-import { createGit } from "../git/index.ts";
+import { Cgroups, type CgroupsOptions, createGit } from "../git/index.ts";
 import { ScriptFinder } from "../hooks/index.ts";
 import { openObjectStore, redactStoreUrl, selfTestStore } from "../objectstore/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../observability/index.ts";
@@ -17,7 +17,6 @@ import { checkAuditFile, checkHooks } from "./checks/check-files.ts";
 import { checkTls, expectedTlsHosts, usesTls } from "./checks/check-tls.ts";
 import { type Finding, runCheck, withCauses } from "./checks/run-check.ts";
 import { checkStoreAccess } from "./checks/store-check.ts";
-import { defaultDataDir } from "./data-dir/choose-data-dir.ts";
 import { withoutUserInfo } from "./database/open-database.ts";
 import { describeAccess, describeHttpAccess } from "./describe-access.ts";
 
@@ -40,6 +39,8 @@ const checkTimeoutMs = 15_000;
  */
 export async function* runChecks(config: Config): AsyncGenerator<CheckResult> {
   yield await check("git", () => checkGit(config));
+  const { cgroups } = config.git;
+  if (cgroups?.repositories.count) yield await check("cgroups", () => checkCgroups(cgroups));
   for (const storage of config.storages) yield checkStorage(storage);
   if (config.storages.length === 0) {
     yield await check("object_storage", () => checkStore(config));
@@ -72,11 +73,17 @@ function checkStorage(storage: StorageDirectory): CheckResult {
 }
 
 async function checkGit(config: Config): Promise<string> {
-  await using git = await createGit({ ...config.git, spawner: "direct" }, parts).catch((cause: unknown) => {
+  await using git = await createGit({ ...config.git, cgroups: undefined, spawner: "direct" }, parts).catch((cause: unknown) => {
     const { key, path } = CodedError.is(cause) ? cause.fields : {};
     throw typeof key === "string" && typeof path === "string" ? new Error(`${key} = ${path}`, { cause }) : cause;
   });
   return `version ${git.version}`;
+}
+
+async function checkCgroups(options: CgroupsOptions): Promise<string> {
+  using cgroups = await Cgroups.open(options, parts);
+  if (cgroups?.problem) throw new CodedError("failed_precondition", cgroups.problem);
+  return `a process arrives in its cgroup below ${options.hierarchyRoot}`;
 }
 
 async function checkStore(config: Config): Promise<Finding> {

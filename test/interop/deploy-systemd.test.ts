@@ -25,6 +25,9 @@ test.skipIf(isMissing)("systemd accepts the unit of docs/deploy, and would not a
   expect(await complaints((unit) => unit.replace("KillMode=mixed", "KillMod=mixed"))).toContain("KillMod");
 });
 
-test("the unit keeps the node running when the kernel kills one git process for memory", async () => {
-  expect(await readFile(join(packageRoot, "docs", "deploy", "systemd", "gitaly.service"), "utf8")).toMatch(/^OOMPolicy=continue$/m);
+test.each([
+  ["keeps the node running when the kernel kills one git process for memory", "OOMPolicy=continue"],
+  ["lets the node move git into cgroups", "Delegate=yes"],
+])("the unit %s", async (_what, setting) => {
+  expect(await readFile(join(packageRoot, "docs", "deploy", "systemd", "gitaly.service"), "utf8")).toContain(`\n${setting}\n`);
 });

@@ -5,24 +5,25 @@ import { callWithBytes } from "./byte-arguments.ts";
 import type { Cgroups } from "./cgroups.ts";
 import { commandLine, type GitCommand, type Operands, runsHooks, usesObjectFormat } from "./command-table.ts";
 import { mayDefineHooks, withoutHooks } from "./configured-hooks.ts";
+import { defaultLimits } from "./default-limits.ts";
 import { FairPermits } from "./fair-permits.ts";
 import { deadlinePassed, type EndOptions, GatedChild, type GitChild, outOfMemory } from "./gated-child.ts";
 import { type GitDirectories, gitEnvironment } from "./git-environment.ts";
 import type { GitProgram } from "./git-program.ts";
 import { type HookInvocation, hookEnvironment } from "./hook-environment.ts";
-import { allowances, confine, defaultMaxProcessBytes } from "./resource-limits.ts";
+import { allowances, confine, failedToJoin } from "./resource-limits.ts";
 import type { ChildExit, Spawner, SpawnRequest } from "./spawner.ts";
 
 export type { GitChild };
 
 export interface ProcessGateOptions extends EndOptions {
-  /** Concurrent children of single requests. Hooks have as many permits of their own. Default: 64. */
+  /** Concurrent children of single requests. Hooks have as many permits of their own. Default: 64, or fewer under a memory limit. */
   readonly maxChildren?: number | undefined;
   /** Requests that may wait for a permit. More fail with `limit_exceeded`. Default: 512. */
   readonly maxWaiting: number;
   /** How long a request may wait for a permit. Default: 1 minute. */
   readonly maxWaitMs?: number | undefined;
-  /** The memory limit of a git process that works on a whole repository. Default: half of the machine's memory. */
+  /** The memory limit of a git process that works on a whole repository. Default: half of the machine's or container's memory. */
   readonly maxProcessBytes?: number | undefined;
 }
 
@@ -38,7 +39,7 @@ export interface ProcessGateDeps {
   readonly metrics: Metrics;
   readonly spawner: Spawner;
   readonly program: Pick<GitProgram, "path">;
-  readonly cgroups?: Pick<Cgroups, "procsFiles"> | undefined;
+  readonly cgroups?: Pick<Cgroups, "procsFiles" | "isInUse" | "noteFailedJoin"> | undefined;
   readonly tracer?: Tracer | undefined;
 }
 
@@ -85,9 +86,10 @@ export class ProcessGate {
   constructor(options: ProcessGateOptions, deps: ProcessGateDeps) {
     this.#options = options;
     this.#deps = deps;
-    const { maxChildren: limit = 64, maxWaiting, maxWaitMs = 60_000 } = options;
+    const defaults = defaultLimits();
+    const { maxChildren: limit = defaults.maxChildren, maxWaiting, maxWaitMs = 60_000 } = options;
     const newPermits = () => new FairPermits({ limit, maxWaiting, maxWaitMs }, deps.clock);
-    this.#maxProcessBytes = options.maxProcessBytes ?? defaultMaxProcessBytes();
+    this.#maxProcessBytes = options.maxProcessBytes ?? defaults.maxProcessBytes;
     this.#permits = newPermits();
     this.#hookPermits = newPermits();
     this.#remotePermits = newPermits();
@@ -228,13 +230,14 @@ export class ProcessGate {
       this.#forkingSeconds.observe((clock.monotonic() - startedMs) / 1000);
       this.#started.add(1, { command: options.label });
       this.#running.add(1);
-      void child.exited.then(({ code }) => {
+      void child.exited.then((exit) => {
         this.#running.add(-1);
-        span?.set({ "process.exit.code": code });
+        if (options.label !== "hook" && failedToJoin(exit)) this.#deps.cgroups?.noteFailedJoin(exit.stderr);
+        span?.set({ "process.exit.code": exit.code });
         span?.end();
       });
       const deadline = options.hasDeadline ? startDeadline(clock, allowances[options.label].deadlineMs, signal) : undefined;
-      const memoryLimit = options.label === "hook" ? undefined : this.#deps.cgroups ? "cgroup" : "rlimit";
+      const memoryLimit = options.label === "hook" ? undefined : this.#deps.cgroups?.isInUse ? "cgroup" : "rlimit";
       return new GatedChild(this.#options, { clock, child, permit, deadline, memoryLimit, signal: deadline?.signal ?? signal });
     } catch (error) {
       permit?.[Symbol.dispose]();

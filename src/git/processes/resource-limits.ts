@@ -1,6 +1,6 @@
-import { totalmem } from "node:os";
 import type { ProgramCall } from "./byte-arguments.ts";
 import type { GitCommand } from "./command-table.ts";
+import type { ChildExit } from "./spawner.ts";
 
 /** What a command may use, by the kind of its work. */
 interface Allowance {
@@ -60,21 +60,24 @@ export const allowances: Readonly<Record<GitCommand | "hook", Allowance>> = {
   "write-tree": query,
 };
 
-/** Half of the memory of the machine or container, and at least 1 GiB. */
-export function defaultMaxProcessBytes(): number {
-  return Math.max(2 ** 30, Math.floor(Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY) / 2));
-}
-
 /**
  * RLIMIT_DATA covers the heap and private writable mappings, so mapped packs do not count. The score makes the kernel's OOM killer choose
- * git before the node. Where a system lacks one of these, or has a lower hard limit, git runs without it.
+ * git before the node, whose own score Kubernetes raises up to 999. Where a system lacks one of these, or has a lower hard limit, git runs
+ * without it.
  */
-const confinement = 'ulimit -d "$1"; echo 500 >/proc/self/oom_score_adj; shift; until [ "$1" = -- ]; do echo $$ >"$1"; shift; done';
+const ownLimits = '{ ulimit -d "$1"; echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null; shift';
+const notJoined = { code: 125, message: "cannot move a process to" };
+const joinCgroups = `until [ "$1" = -- ]; do echo $$ >"$1" || { echo "${notJoined.message} $1" >&2; exit ${notJoined.code}; }; shift; done; shift`;
 
-/** Wraps a call in a shell that limits its own memory, joins the cgroups of `procsFiles`, and then becomes the program. */
+/** Wraps a call in a shell that limits its own memory, joins the cgroups of `procsFiles` or fails, and then becomes the program. */
 export function confine({ file, args }: ProgramCall, memoryBytes: number, procsFiles: readonly string[]): ProgramCall {
-  const script = `{ ${confinement}; } 2>/dev/null; shift; exec "$@"`;
+  const script = `${ownLimits}; ${joinCgroups}; exec "$@"`;
   return { file: "/bin/sh", args: ["-c", script, "sh", `${Math.ceil(memoryBytes / 1024)}`, ...procsFiles, "--", file, ...args] };
+}
+
+/** Whether the shell of {@link confine} could not join a cgroup. */
+export function failedToJoin({ code, stderr }: ChildExit): boolean {
+  return code === notJoined.code && stderr.includes(notJoined.message);
 }
 
 /** Whether git, or one of its subprocesses, reports a failed allocation. */

@@ -15,6 +15,7 @@ import {
   Takeover,
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
+import { defaultLimits } from "../../git/index.ts";
 import { type LfsService, poolLfsStores } from "../../lfs/index.ts";
 import { Compactor, ReadMeter } from "../../maintenance/index.ts";
 import { ClusteredHousekeeping, ClusteredRepositories, LinkedPacks, SharedFetches } from "../../repository/index.ts";
@@ -128,7 +129,7 @@ export async function openRepositories(
     repositories.noteWritten(generation);
   });
 
-  const maxRunning = config.storage.compactions ?? Math.max(1, Math.floor(availableParallelism() / 4));
+  const maxRunning = config.storage.compactions ?? defaultLimits().compactions;
   const isBusy = () => git.running >= availableParallelism();
   const isAllowed = () => stored.fence.allowsMaintenance;
   const compactor = new Compactor({ maxRunning }, { clock, random, logger, metrics, tasks, housekeeping, rankOf, isBusy, isAllowed });

@@ -1,14 +1,8 @@
-import { homedir } from "node:os";
 import { join } from "node:path";
 import { CodedError, type Random } from "../../base/index.ts";
 import { type DataDirLock, lockDataDir } from "./data-dir-lock.ts";
 
 const maxNodesPerHost = 1000;
-
-/** The data directory if none is configured: `$XDG_DATA_HOME/gitaly` or `~/.local/share/gitaly`. */
-export function defaultDataDir(env: NodeJS.ProcessEnv): string {
-  return join(env["XDG_DATA_HOME"] || join(homedir(), ".local", "share"), "gitaly");
-}
 
 /**
  * The data directory of a node with storages if none is configured. It holds only small files, is writable if the storage is, and two nodes

@@ -4,14 +4,13 @@ import { fileURLToPath } from "node:url";
 import { CodedError, systemClock, systemRandom } from "../../base/index.ts";
 import { type ReconcileCounts, rebuild } from "../../catalog/index.ts";
 import { belongsToCluster, type ClusterLocation, type DatabaseLocation, knownLocation } from "../../cluster/index.ts";
-import type { Config } from "../../config/index.ts";
+import { type Config, defaultDataDir } from "../../config/index.ts";
 import { createLoadBalancer } from "../../db/index.ts";
 import { openObjectStore } from "../../objectstore/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../../observability/index.ts";
 import { createRepositorySource } from "../../repository/index.ts";
 import { RepositoryScan, readStoreIdentity } from "../../storage/index.ts";
 import { CloseStack, disposeAsync } from "../close-stack.ts";
-import { defaultDataDir } from "../data-dir/choose-data-dir.ts";
 import { serversOf } from "./open-database.ts";
 
 /** Options of `rebuildCatalog`. */

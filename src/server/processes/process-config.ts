@@ -1,15 +1,19 @@
-import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import type { Config, JoinAddress, ListenAddress } from "../../config/index.ts";
+import { defaultLimits } from "../../git/index.ts";
 
 /** Leaves space for the number suffix in a name of at most 128 characters. */
 const maxNameLength = 125;
 
-/** The configuration of the first process. Compactions use CPUs, which the processes share. */
+/** The configuration of the first process. The processes share the CPUs and the memory. */
 export function firstProcessConfig(config: Config): Config {
-  const { storage, processes } = config;
-  const compactions = storage.compactions ?? Math.max(1, Math.floor(availableParallelism() / 4 / processes));
-  return { ...config, storage: { ...storage, compactions } };
+  const { storage, git, processes } = config;
+  const defaults = defaultLimits(processes);
+  return {
+    ...config,
+    storage: { ...storage, compactions: storage.compactions ?? defaults.compactions },
+    git: { ...git, maxChildren: git.maxChildren ?? defaults.maxChildren },
+  };
 }
 
 /**

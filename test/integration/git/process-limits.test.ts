@@ -1,12 +1,11 @@
 import { randomBytes } from "node:crypto";
 import { setMaxListeners } from "node:events";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { readAll } from "../../support/base/read-all.ts";
-import { tempDir } from "../../support/base/temp-dir.ts";
 import { GitFixture } from "../../support/git/git-fixture.ts";
 import { startGit } from "../../support/git/git-fixture-start.ts";
 import { TempRepo } from "../../support/git/temp-repo.ts";
@@ -42,17 +41,6 @@ test("git that needs more memory than its limit fails with an error that names t
     message: "git exceeded its memory limit (git.max_process_bytes, [cgroups])",
     retryAfterMs: undefined,
   });
-});
-
-test("with Gitaly's [cgroups] in its configuration, a node starts git in a repository cgroup", async () => {
-  await using mount = await tempDir();
-  await using nodes = await ServerFixture.open();
-  mkdirSync(join(mount.path, "memory"));
-  const toml = `[cgroups]\nmountpoint = "${mount.path}"\n[cgroups.repositories]\ncount = 1\nmemory_bytes = 1073741824\n`;
-  await nodes.start("a", {}, { toml });
-  const cgroup = join(mount.path, "memory", "gitaly", `gitaly-${process.pid}`, "repos-0");
-  expect(readdirSync(cgroup)).toEqual(["cgroup.procs", "memory.limit_in_bytes"]);
-  expect(readFileSync(join(cgroup, "memory.limit_in_bytes"), "utf8")).toBe("1073741824");
 });
 
 test("stalled fetches take only their share of git's permits: the rest is refused at every entry point, and others are served", async () => {

@@ -14,7 +14,8 @@ export const uncomparedKeys = [
   `tls.ca_path storage.max_record_format cluster.replicas cluster.hash_seed cluster.storage_name cluster.label object_storage.url
   database.url`,
   // These decide how, when or where a request is served, but not whether.
-  `drain_linger graceful_restart_timeout storage.retention storage.epoch_interval storage.pending_timeout storage.gc_interval
+  `http.public_url
+  drain_linger graceful_restart_timeout storage.retention storage.epoch_interval storage.pending_timeout storage.gc_interval
   storage.full_pass_interval storage.read_leases cluster.gossip_preset cluster.suspicion_multiplier cluster.suspicion_max_multiplier
   cluster.probe_interval cluster.probe_timeout object_storage.public_url database.replicas database.pool_size database.connect_timeout
   database.statement_timeout database.idle_timeout database.max_lifetime database.application_name database.read_only_replicas

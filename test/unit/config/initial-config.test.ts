@@ -1,3 +1,6 @@
+import { statfsSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { systemRandom } from "../../../src/base/index.ts";
 import { initialConfig, loadClientConfig, loadConfig } from "../../../src/config/index.ts";
@@ -15,6 +18,7 @@ test("the initial file opens every listener without --insecure, and has new secr
   expect(config).toMatchObject({
     insecure: false,
     ignored: [],
+    cluster: { replicas: 2 },
     grpc: { host: "::" },
     http: { host: "::" },
     gossip: { host: "::" },
@@ -27,6 +31,21 @@ test("the initial file opens every listener without --insecure, and has new secr
     ...httpAccess.tokenKeys,
   ]);
   expect(new Set(secrets).size).toBe(6);
+});
+
+test.each([
+  [{ XDG_DATA_HOME: "/home" }, "/home/gitaly", 101 * 2 ** 30, 50 * 2 ** 30],
+  [{ GITALY_DATA_DIR: "/data" }, "/data", 3 * 2 ** 30, 1.5 * 2 ** 30],
+  [{ GITALY_DATA_DIR: "/data", GITALY_CACHE_DIR: "/ssd" }, "/ssd", 0, 2 ** 20],
+])("with %j, the cache gets half of the free space of %s", (env, dir, freeBytes, maxBytes) => {
+  const toml = initialConfig(configInput({ flags, env }), systemRandom, (asked) => (asked === dir ? freeBytes : 2 ** 50));
+  expect(loadConfig(configInput({ toml })).cache.maxBytes).toBe(maxBytes);
+});
+
+test("a cache directory that does not exist yet is measured on its parent's disk", () => {
+  const toml = initialConfig(configInput({ flags, env: { GITALY_CACHE_DIR: join(tmpdir(), "no", "such") } }), systemRandom);
+  const { blocks, bsize } = statfsSync(tmpdir());
+  expect(loadConfig(configInput({ toml })).cache.maxBytes).toSatisfy((bytes: number) => bytes > 2 ** 20 && bytes <= (blocks * bsize) / 2);
 });
 
 test("a URL with a password comes from the environment, and stays text in the file", () => {

@@ -41,7 +41,6 @@ test("limits of pushes and severities of fsck come from Gitaly's [[git.config]] 
     binPath: "git",
     cgroups: expect.objectContaining({ repositories: expect.objectContaining({ count: 0 }) }),
     pushRestrictions: { denyDeletes: false, denyNonFastForwards: false },
-    maxChildren: 64,
     maxWaitMs: 60_000,
     rotatedSigningKeys: [],
     maxPackBytes: 32 * 2 ** 30,

@@ -5,7 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { identifyProcess, isRunning, systemRandom } from "../../../../src/base/index.ts";
-import { chooseDataDir, defaultDataDir } from "../../../../src/server/data-dir/choose-data-dir.ts";
+import { defaultDataDir } from "../../../../src/config/index.ts";
+import { chooseDataDir } from "../../../../src/server/data-dir/choose-data-dir.ts";
 import { lockDataDir } from "../../../../src/server/data-dir/data-dir-lock.ts";
 import { chooseNodeName, persistNodeName } from "../../../../src/server/data-dir/node-name.ts";
 
