@@ -43,7 +43,9 @@ const proxyAddress = "127.0.0.2";
 const trusting = () => ({ GITALY_HTTP_TRUSTED_PROXIES: proxyAddress });
 const advertising = (base: string) => ({ GITALY_ADVERTISE_HTTP: base });
 const example = async (http: string) =>
-  (await readFile(join(packageRoot, "docs", "deploy", "nginx-git.conf"), "utf8")).replace("10.0.0.1:8076", http);
+  (await readFile(join(packageRoot, "docs", "deploy", "nginx-git.conf"), "utf8"))
+    .replace("https://10.0.0.1:8443", `http://${http}`)
+    .replace(/^ *proxy_ssl_.*\n/gm, "");
 const withoutPort = async (http: string) => `location /git/ { proxy_pass http://${http}/; proxy_set_header Host $host; }`;
 const bare = async (http: string) => `location /git/ { proxy_pass http://${http}/; }`;
 

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { hash } from "bcrypt";
 import { expect, test } from "vitest";
@@ -23,8 +23,43 @@ function filledIn(script: string, { storeUrl, databaseUrl, env }: HostCluster, p
     .replace("PUBLIC-KEY", publicKey);
 }
 
+/** Runs the samples of docs/deploy on the workstation, as `localhost`, and sends Git and LFS through each. */
+async function expectProxiesToWork(cluster: HostCluster, workstation: GuideHost, typing: Record<string, string>): Promise<void> {
+  const { host } = workstation;
+  const etc = join(host.disk, "etc");
+  const sample = (name: string) =>
+    readFileSync(join(packageRoot, "docs", "deploy", name), "utf8")
+      .replaceAll(/10\.0\.0\.(\d)/g, (_, n) => cluster.host(Number(n)).address)
+      .replaceAll(/\/etc\/(haproxy|nginx)/g, etc);
+  const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((kind) => `${kind}_temp_path ${etc}/${kind};`).join(" ");
+  const server = `listen 443 ssl; ssl_certificate git.pem; ssl_certificate_key git.pem;\n${sample("nginx-git.conf")}`;
+  const nginx = `daemon off; master_process off; pid nginx.pid; events {} http { access_log off; ${temporary} server { ${server} } }`;
+  writeFileSync(join(etc, "nginx.conf"), nginx);
+  writeFileSync(join(etc, "haproxy.cfg"), sample("haproxy-git.cfg"));
+  await workstation.run(`cp gitaly-ca.crt /etc/ca.crt
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost -addext subjectAltName=DNS:localhost -keyout proxy.key -out proxy.crt 2>&1
+    cat proxy.crt proxy.key > /etc/git.pem
+    git lfs install; git lfs track '*.bin'`);
+  const proxies = {
+    "https://localhost:8443": `haproxy -db -f ${etc}/haproxy.cfg`,
+    "https://localhost/git": `nginx -e stderr -p ${etc} -c nginx.conf`,
+  };
+  for (const [index, [base, command]] of Object.entries(proxies).entries()) {
+    const proxy = host.start(`exec /usr/sbin/${command}`);
+    const curl = `curl -fsS --cacert ${etc}/git.pem`;
+    const isReady = async () => (await host.run(`${curl} ${base}/-/ready`)).code === 0;
+    await until(`${base} is ready`, isReady, 30_000, () => proxy.output);
+    const url = `${base.replace("//", "//ada@")}/other.git`;
+    const script = `git checkout -q -B proxied; echo ${base} > large.bin; git add .gitattributes large.bin; git commit -q -m LFS
+      git push -q ${url} proxied; git clone -q -b proxied ${url} clone-${index}; cat clone-${index}/large.bin`;
+    expect(await workstation.run(script, { ...typing, GIT_SSL_CAINFO: `${etc}/git.pem` })).toContain(`${base}\n`);
+    const forged = ["Host: other.example", "Prefix: /other", "Port: 1"].map((header) => `-H 'X-Forwarded-${header}'`).join(" ");
+    expect(await host.must(`${curl} ${forged} -u "ada:$PASSWORD" ${base}/other.git`, typing)).toContain(`git clone ${base}/other.git<`);
+  }
+}
+
 test.skipIf(skip)(
-  "the commands of the production guide set up three hosts with TLS, users and SSH, and restore a backup",
+  "the commands of the production guide set up three hosts with TLS, users and SSH, and restore a backup; the sample proxies work in front of them",
   async () => {
     await using cluster = await open(4);
     const names = [1, 2, 3].map((n) => `${cluster.host(n).address} gitaly-${n}.internal gitaly-${n}`);
@@ -55,6 +90,9 @@ test.skipIf(skip)(
       if (text.includes("systemctl stop")) {
         await workstation.run(`git commit -q --allow-empty -m "after the backup"; git push ${url} main`, typing);
       }
+      if (text.includes("systemctl enable")) {
+        for (const host of hosts) await host.run(`echo GITALY_HTTP_TRUSTED_PROXIES=${cluster.host(4).address} >> /etc/gitaly/environment`);
+      }
       const script = filledIn(text, cluster, publicKey.trim());
       output = (await Promise.all(hosts.map((host) => host.run(script, typing)))).join("");
       if (/^systemctl (enable|start)/m.test(text)) await until("three nodes are ready", isSettled, 90_000);
@@ -63,6 +101,12 @@ test.skipIf(skip)(
     expect(await workstation.run("git -C app log --format=%s origin/main")).toBe("before the backup\n");
     expect(await admin("gitaly repo list")).toContain("demo/app.git");
     await expect(workstation.run(`git ls-remote ${url}`, { ...typing, PASSWORD: "wrong" })).rejects.toThrow("Authentication failed");
+    const oneUrl = "https://git.example.com:8443";
+    expect(await admin("gitaly repo create other.git")).toContain(`${oneUrl}/other.git`);
+    const lfs = await workstation.run("ssh git@git.example.com git-lfs-authenticate demo/app.git download");
+    expect(JSON.parse(lfs)).toMatchObject({ href: `${oneUrl}/demo/app.git/info/lfs` });
+
+    await expectProxiesToWork(cluster, workstation, typing);
     await first.run("systemctl stop gitaly");
     const restored = await workstation.run(`git clone -q ${url} restored; git -C restored log --format=%s`, typing);
     expect(restored).toBe("before the backup\n");
