@@ -10,11 +10,11 @@ import { hostsSuite } from "./hosts-suite.ts";
 const { skip, open } = hostsSuite("faults under load");
 const inTime = { timeout: 30_000, interval: 250 };
 
-/** Three nodes without passwords for HTTP, so that they redirect git instead of relaying its requests. */
+/** Three nodes without passwords for HTTP, so that they redirect git instead of relaying its requests. A repository has one owner. */
 async function startCluster(): Promise<HostCluster> {
   const cluster = await open();
   try {
-    await cluster.configure('s/^token_keys.*/auth = "none"/');
+    await cluster.configure('s/^token_keys.*/auth = "none"/; s/^replicas = 2/replicas = 1/');
     await cluster.serveAll(() => ({ args: "--insecure" }));
     await until("one ring", async () => (await cluster.ringSize()) === 3);
     return cluster;
