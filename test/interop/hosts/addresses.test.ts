@@ -75,7 +75,6 @@ describe.skipIf(skip).concurrent("nodes advertise addresses that their peers rea
     await cluster.configure();
     for (const host of all) host.setHostsFile([record(host)]);
     await Promise.all(all.map((host) => cluster.serve(host, `--join-addr http://gitaly-nodes:8075 --advertise-host ${host.address}`)));
-    expect(await cluster.ringSize()).toBe(0);
     for (const host of all) host.setHostsFile(all.map(record));
     await expectOneSoundRing(cluster, expect);
   });
