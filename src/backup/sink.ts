@@ -24,7 +24,7 @@ export interface Sink extends AsyncDisposable {
 /** S3's limit. */
 const maxKeyBytes = 1024;
 
-/** Checks that a key stays inside the sink, and that Gitaly would store it unescaped. Returns it. Errors: `invalid_argument`. */
+/** Checks that a key stays inside the sink, and has no part that Gitaly would escape in every bucket. Returns it. Errors: `invalid_argument`. */
 export function checkKey(key: string): string {
   const isBad = (segment: string) => segment === "" || segment === "." || segment.endsWith("..") || Buffer.byteLength(segment) > 255;
   if (Buffer.byteLength(key) <= maxKeyBytes && key.isWellFormed() && !/\p{Cc}/u.test(key) && !key.split("/").some(isBad)) return key;

@@ -331,7 +331,7 @@ export const keys = {
   "backup.go_cloud_url": key(
     "url",
     text(),
-    "Where GitLab's server-side backups are kept: `file:///DIRECTORY` or `s3://BUCKET?region=…&endpoint=…&prefix=…`.",
+    "Where GitLab's server-side backups are kept: `file:///DIRECTORY`, `s3://BUCKET?region=…&endpoint=…`, `gs://BUCKET` or `azblob://CONTAINER`. A bucket also takes `prefix`.",
     undefined,
     { unset: "no server-side backups" },
   ),

@@ -1,5 +1,5 @@
 import { CodedError } from "../base/index.ts";
-import type { SignedRequest } from "../objectstore/index.ts";
+import { isSigningFailure, type SignedRequest } from "../objectstore/index.ts";
 import type { LfsObjectLocation, LfsStore } from "./lfs-store.ts";
 import type { Action, BatchObject, Pointer } from "./messages.ts";
 
@@ -17,29 +17,32 @@ export interface NodeLinks {
 
 /** The batch response entry for a download. */
 export async function downloadOf(pointer: Pointer, found: LfsObjectLocation, lfsStore: LfsStore, links: NodeLinks): Promise<BatchObject> {
-  const { direct } = lfsStore;
-  const download = direct
-    ? signedAction(await direct.signDownload(found.key, signedUrlTtlMs))
-    : nodeAction(links.download(pointer.oid), links);
+  const signed = await lfsStore.direct?.signDownload(found.key, signedUrlTtlMs).catch(ignoreSigningFailure);
+  const download = signed ? signedAction(signed) : nodeAction(links.download(pointer.oid), links);
   return { ...pointer, authenticated: true, actions: { download } };
 }
 
-/**
- * The batch response entry for an upload: directly to the store if that is allowed and the object fits in one request, else through the
- * node.
- */
-export async function uploadOf(
+/** The batch response entry for an upload directly to the store; undefined unless it fits in one request and its URL can be signed. */
+export async function directUploadOf(
   pointer: Pointer,
   uploadId: string,
   { direct }: LfsStore,
   links: NodeLinks,
   signal: AbortSignal,
-): Promise<BatchObject> {
-  if (!direct || pointer.size > direct.maxBytes) {
-    return { ...pointer, authenticated: true, actions: { upload: nodeAction(links.upload(pointer), links) } };
-  }
-  const upload = signedAction(await direct.signUpload(pointer, uploadId, signedUrlTtlMs, signal));
-  return { ...pointer, authenticated: true, actions: { upload, verify: nodeAction(links.verify, links) } };
+): Promise<BatchObject | undefined> {
+  if (!direct || pointer.size > direct.maxBytes) return undefined;
+  const signed = await direct.signUpload(pointer, uploadId, signedUrlTtlMs, signal).catch(ignoreSigningFailure);
+  return signed && { ...pointer, authenticated: true, actions: { upload: signedAction(signed), verify: nodeAction(links.verify, links) } };
+}
+
+/** The batch response entry for an upload through the node. */
+export function nodeUploadOf(pointer: Pointer, links: NodeLinks): BatchObject {
+  return { ...pointer, authenticated: true, actions: { upload: nodeAction(links.upload(pointer), links) } };
+}
+
+function ignoreSigningFailure(error: unknown): undefined {
+  if (!isSigningFailure(error)) throw error;
+  return undefined;
 }
 
 /** Converts an error to a per-object error of the batch response; rethrows one that concerns the whole batch. */

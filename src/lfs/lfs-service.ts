@@ -4,7 +4,7 @@ import type { ByteRange, ObjectStream } from "../objectstore/index.ts";
 import { digestOfBytes } from "../storage/index.ts";
 import type { TaskDeps } from "../tasks/index.ts";
 import { BackgroundJobs } from "./background-jobs.ts";
-import { downloadOf, type NodeLinks, objectError, uploadOf } from "./batch.ts";
+import { directUploadOf, downloadOf, type NodeLinks, nodeUploadOf, objectError } from "./batch.ts";
 import { DirectUploads, jobName } from "./direct-uploads.ts";
 import type { LfsStore, OpenLfsOptions, OpenLfsStore } from "./lfs-store.ts";
 import { createLock, type LockPage, type LockQuery, type LockResult, listLocks, removeLock } from "./locks.ts";
@@ -222,8 +222,10 @@ export class LfsService implements AsyncDisposable {
   async #uploadOne(pointer: Pointer, lfsStore: LfsStore, links: NodeLinks, signal: AbortSignal): Promise<BatchObject> {
     this.#checkSize(pointer);
     if (await this.#exists(lfsStore, pointer, signal)) return pointer;
-    if (!lfsStore.direct || pointer.size > lfsStore.direct.maxBytes) await this.#spool.checkFreeSpace(pointer.size);
-    return await uploadOf(pointer, randomHex(this.#deps.random, 16), lfsStore, links, signal);
+    const direct = await directUploadOf(pointer, randomHex(this.#deps.random, 16), lfsStore, links, signal);
+    if (direct) return direct;
+    await this.#spool.checkFreeSpace(pointer.size);
+    return nodeUploadOf(pointer, links);
   }
 
   async #exists(lfsStore: LfsStore, pointer: Pointer, signal: AbortSignal): Promise<boolean> {

@@ -1,3 +1,4 @@
+export { checkSignedUrl } from "./check-signed-url.ts";
 export { isObjectTooLarge } from "./common/bucket-reads.ts";
 export { describeClockSkew } from "./common/clock-skew.ts";
 export { findObject, inBatches, listAll, listPages } from "./common/listing.ts";
@@ -17,11 +18,13 @@ export {
   type StoreDeps,
   withoutFanOut,
 } from "./common/object-store.ts";
+export type { Environment } from "./common/store-proxy.ts";
 export { storeView } from "./common/store-view.ts";
 export { digestOfObject } from "./digest-of-object.ts";
 export { FilesystemStore, openFilesystemStore } from "./filesystem/filesystem-store.ts";
 export { fannedOutKey, fanOutSuffix, isSlotLike } from "./filesystem/layout.ts";
 export { defaultManagedStoreOptions, type ManagedStoreOptions } from "./managed/managed-store.ts";
-export { type OpenObjectStoreDeps, openForeignBucket, openObjectStore, redactStoreUrl } from "./open-object-store.ts";
+export { checkPublicEndpoint, type OpenObjectStoreDeps, openForeignBucket, openObjectStore, redactStoreUrl } from "./open-object-store.ts";
 export { type SelfTestOptions, type StoreHealth, selfTestStore } from "./self-test.ts";
+export { isSigningFailure, SigningWatch } from "./signing-watch.ts";
 export { readStoreTime } from "./store-time.ts";

@@ -4,6 +4,7 @@ import { type Logger, silentLogger } from "../observability/index.ts";
 import { openAzureStore } from "./azure/azure-store.ts";
 import { parseAzureUrl } from "./azure/url.ts";
 import type { ObjectStore } from "./common/object-store.ts";
+import type { Environment } from "./common/store-proxy.ts";
 import { openFilesystemStore } from "./filesystem/filesystem-store.ts";
 import { openGcsStore } from "./gcs/gcs-store.ts";
 import { parseGcsUrl } from "./gcs/url.ts";
@@ -33,13 +34,37 @@ export async function openObjectStore(
   deps: OpenObjectStoreDeps,
   { create = true, publicEndpoint, ...options }: OpenObjectStoreOptions = {},
 ): Promise<ObjectStore> {
-  return new ManagedStore(await openDriver(url, { create, publicEndpoint }, deps), { ...defaultManagedStoreOptions, ...options }, deps);
+  const driver = await openDriver(url, { create, publicEndpoint }, deps);
+  checkPublicEndpoint(url, driver, publicEndpoint);
+  return new ManagedStore(driver, { ...defaultManagedStoreOptions, ...options }, deps);
 }
 
-/** Opens an `s3://` bucket whose keys another program chooses. The caller validates them. Sends no request. Errors: `bad_config`. */
-export async function openForeignBucket(url: URL, deps: OpenObjectStoreDeps): Promise<ObjectStore> {
-  const driver = await openS3Store({ ...parseS3Url(url), isForeign: true }, { logger: silentLogger, ...deps });
+/** Throws `bad_config` if clients are to download from a bucket whose credentials cannot sign URLs. */
+export function checkPublicEndpoint(url: string, { direct }: ObjectStore, publicEndpoint: string | undefined): void {
+  if (publicEndpoint === undefined || direct || new URL(url).protocol === "file:") return;
+  const message =
+    "object_storage.public_url needs signed URLs, which a SAS token or anonymous access cannot make; unset it, or use a key or an identity";
+  throw new CodedError("bad_config", message, { key: "object_storage.public_url" });
+}
+
+/** Opens a bucket whose keys another program chooses. The caller validates them. Sends no request. Errors: `bad_config`. */
+export async function openForeignBucket(url: URL, env: Environment, deps: OpenObjectStoreDeps): Promise<ObjectStore> {
+  const driver = await openBucket(url, { isForeign: true }, env, deps);
+  if (!driver) throw new CodedError("bad_config", "not the URL of a bucket");
   return new ManagedStore(driver, defaultManagedStoreOptions, deps);
+}
+
+/** Undefined if the scheme is not that of a bucket. */
+async function openBucket(
+  url: URL,
+  usage: { readonly publicEndpoint?: string | undefined; readonly isForeign?: boolean },
+  env: Environment,
+  deps: OpenObjectStoreDeps,
+): Promise<ObjectStore | undefined> {
+  if (url.protocol === "s3:") return await openS3Store({ ...parseS3Url(url), ...usage }, { logger: silentLogger, ...deps });
+  if (url.protocol === "gs:") return await openGcsStore({ ...parseGcsUrl(url), ...usage }, deps);
+  if (url.protocol === "azblob:") return await openAzureStore({ ...parseAzureUrl(url, env), ...usage }, deps);
+  return undefined;
 }
 
 async function openDriver(
@@ -48,9 +73,8 @@ async function openDriver(
   deps: OpenObjectStoreDeps,
 ): Promise<ObjectStore> {
   const parsed = URL.canParse(url) ? new URL(url) : undefined;
-  if (parsed?.protocol === "s3:") return await openS3Store({ ...parseS3Url(parsed), publicEndpoint }, { logger: silentLogger, ...deps });
-  if (parsed?.protocol === "gs:") return await openGcsStore({ ...parseGcsUrl(parsed), publicEndpoint }, deps);
-  if (parsed?.protocol === "azblob:") return await openAzureStore({ ...parseAzureUrl(parsed, process.env), publicEndpoint }, deps);
+  const bucket = parsed && (await openBucket(parsed, { publicEndpoint }, process.env, deps));
+  if (bucket) return bucket;
   if (parsed?.protocol === "file:" && (parsed.host === "" || parsed.host === "localhost")) {
     return await openFilesystemStore({ directory: fileURLToPath(`file://${parsed.pathname}`), create }, deps);
   }

@@ -121,15 +121,21 @@ class SelfTest {
     // In byte order. A locale would sort them differently. No two may differ only in case, which some file systems ignore.
     const names = ["0b", "Zb", "a-", "a0", "a_", "b0"];
     await Promise.all([...names].reverse().map((name) => this.#put(this.#key(`list/${name}`), name)));
-    const keys = async (maxKeys: number, pages: number) => {
+    const keys = async (below: string, maxKeys: number, pages: number) => {
       const found: string[] = [];
-      for await (const { objects } of listPages(this.#deps.store, { prefix, maxKeys }, this.#signal)) {
-        found.push(...objects.map(({ key }) => key.slice(prefix.length)));
+      for await (const { objects } of listPages(this.#deps.store, { prefix: below, maxKeys }, this.#signal)) {
+        found.push(...objects.map(({ key }) => key));
         if (found.length >= maxKeys * pages) break;
       }
       return found;
     };
-    const asExpected = same(await keys(1000, 1), names) && same(await keys(1, 2), names.slice(0, 2));
+    const all = await keys(this.#prefix, 1000, 1);
+    if (all.includes(prefix.slice(0, -1))) {
+      return broken("the store lists folders as objects; on Azure, use a storage account without a hierarchical namespace");
+    }
+    const expected = names.map((name) => prefix + name);
+    const inFolder = all.filter((key) => key.startsWith(prefix) && key !== prefix);
+    const asExpected = same(inFolder, expected) && same(await keys(prefix, 1, 2), expected.slice(0, 2));
     return asExpected ? undefined : broken("the store does not list new keys at once and in byte order");
   }
 

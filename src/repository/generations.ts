@@ -124,6 +124,8 @@ export interface PurgeResult {
   readonly holders: readonly string[];
   /** One line for each cache or file that may still hold a copy. */
   readonly problems: readonly string[];
+  /** The feature of the bucket that keeps the deleted files recoverable, if one was found. */
+  readonly keptBy?: string | undefined;
 }
 
 /** What the object store adds to a repository: its earlier generations. */

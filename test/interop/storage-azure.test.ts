@@ -9,10 +9,13 @@ import { promisify } from "node:util";
 import { ContainerSASPermissions } from "@azure/storage-blob";
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 import { neverAborted, packageRoot, systemClock, systemRandom } from "../../src/base/index.ts";
+import { openAzureStore } from "../../src/objectstore/azure/azure-store.ts";
+import { parseAzureUrl } from "../../src/objectstore/azure/url.ts";
 import { openObjectStore, selfTestStore } from "../../src/objectstore/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { objectStoreCompliance } from "../compliance/object-store.ts";
 import { runStoreScenario } from "../compliance/store-scenario.ts";
+import { checkBucketBackup } from "../support/backup/bucket-backup.ts";
 import { failureOf } from "../support/base/failure-of.ts";
 import { tempDir } from "../support/base/temp-dir.ts";
 import { listenHttp } from "../support/http/stub-http.ts";
@@ -20,6 +23,7 @@ import { createCertificate } from "../support/network/certificates.ts";
 import { peerSuite } from "../support/project/peer-suite.ts";
 import { gitaly, withoutDatabase } from "../support/server/gitaly-process.ts";
 import { type Azurite, azuriteMissing, startAzurite } from "../support/storage/azurite.ts";
+import { checkDamagedUploads } from "../support/storage/damaged-upload.ts";
 import { checkLargeUpload } from "../support/storage/large-upload.ts";
 
 const deps = { clock: systemClock, random: systemRandom, metrics: noMetrics };
@@ -43,10 +47,40 @@ describe.skipIf(missing !== undefined && !required)("Azurite", () => {
     await runStoreScenario(await azurite.createBucket());
   });
 
-  test("a large upload repeats only the block that failed", async () => {
+  test("a large upload repeats only the blocks that failed or were damaged", async () => {
     const blockOf = ({ url = "" }) => /blockid=([^&]+)/.exec(url)?.[1];
     const blocks = await checkLargeUpload(await azurite.createBucket(), azurite.domain, blockOf);
-    expect([blocks.length, new Set(blocks).size]).toEqual([6, 5]);
+    expect([blocks.length, new Set(blocks).size]).toEqual([7, 5]);
+  });
+
+  test("a damaged upload is retried, and never acknowledged", async () => {
+    await checkDamagedUploads(await azurite.createBucket(), azurite.domain);
+  });
+
+  test("concurrent block uploads of one file both succeed, and one of another file learns that it has lost its blocks", async () => {
+    await using dir = await tempDir();
+    await using store = await openAzureStore(parseAzureUrl(new URL(await azurite.createBucket()), {}), deps);
+    const stage = async (content: string) => {
+      const { parts = expect.unreachable() } = store;
+      const [file, upload] = [join(dir.path, content), await parts.begin("a", neverAborted)];
+      await writeFile(file, content);
+      const block = await parts.send(upload, { number: 1, file, from: 0, sizeBytes: content.length }, neverAborted, () => {});
+      return () => parts.complete(upload, [block], neverAborted);
+    };
+    const [first, second, other] = [await stage("same"), await stage("same"), await stage("else")];
+    await first();
+    await second();
+    expect((await failureOf(other())).fields).toMatchObject({ partsLost: true });
+    expect(`${await store.get("a", 4, neverAborted)}`).toBe("same");
+  });
+
+  test("a node backs up to a container under the Go CDK's names, and restores from it", async () => {
+    const { host: container } = new URL(await azurite.createBucket());
+    vi.stubEnv("AZURE_STORAGE_ACCOUNT", azurite.account).stubEnv("AZURE_STORAGE_KEY", azurite.key);
+    const manifests = await checkBucketBackup(`azblob://${container}?prefix=site/&protocol=http&domain=${azurite.domain}`);
+    const names: string[] = [];
+    for await (const { name } of azurite.client.getContainerClient(container).listBlobsFlat()) names.push(name);
+    expect(names).toContain(`site/${manifests}/a+b __0x22____0x23____0x25____0x3f____0x5c__.toml`);
   });
 
   test("a blob of a missing container is not absent", async () => {
@@ -82,6 +116,10 @@ describe.skipIf(missing !== undefined && !required)("Azurite", () => {
     expect(writer.direct).toBeUndefined();
     expect(writer.description).not.toContain("sig=");
     expect(await selfTestStore({ ...deps, store: writer }, { selfTestTimeoutMs: 60_000 }, neverAborted)).toMatchObject({ state: "proven" });
+    const publicly = openObjectStore(`azblob://${container}?storage_account=${account}&domain=${domain}`, deps, {
+      publicEndpoint: "https://a.test",
+    });
+    await expect(publicly).rejects.toThrow("public_url needs signed URLs");
     await using reader = await bySas("rl");
     expect(await reader.createIfAbsent("b", Buffer.from("x"), neverAborted)).toMatchObject({
       refused: true,
@@ -121,7 +159,7 @@ describe.skipIf(missing !== undefined && !required)("Azurite", () => {
     const url = env.GITALY_OBJECT_STORAGE_URL.replace(secure.domain, `127.0.0.1:${(front.address() as AddressInfo).port}`);
     const withoutRole = { ...withoutDatabase, ...env, GITALY_OBJECT_STORAGE_URL: url, NODE_EXTRA_CA_CERTS: tls.certificate };
     expect((await gitaly(["check", "--data-dir", dir.path], { env: withoutRole })).stdout).toMatch(
-      /^FAIL +object_storage: .*Storage Blob/m,
+      /^FAIL +object_storage: .*Storage Blob Delegator/m,
     );
   });
 });

@@ -27,16 +27,35 @@ export async function runRepoPurge(path: string, objects: string[], options: Pur
   }
   const purge = ({ client, repository, signal }: RepositoryCall) =>
     client.cluster.purgeObjects({ repository, objects, lfsObjects }, { signal });
-  const { deletedFiles, notFound, holders, problems } = await withRepository(relativePath, options, context, purge, longCommandTimeoutMs);
+  const { deletedFiles, notFound, holders, problems, keptBy } = await withRepository(
+    relativePath,
+    options,
+    context,
+    purge,
+    longCommandTimeoutMs,
+  );
   const complete = holders.length + problems.length === 0;
   if (options.json) {
-    io.stdout(formatJson({ relative_path: path, complete, deleted_files: deletedFiles, not_found: notFound, holders, problems }));
+    io.stdout(
+      formatJson({
+        relative_path: path,
+        complete,
+        deleted_files: deletedFiles,
+        not_found: notFound,
+        holders,
+        problems,
+        ...(keptBy ? { kept_by: keptBy } : {}),
+      }),
+    );
   } else {
-    const status = complete ? "no copy is left in the cluster; versioned buckets and backups keep theirs" : "the purge is incomplete";
+    const status = complete
+      ? "no copy is left in the cluster; backups and buckets with versioning or soft delete keep theirs"
+      : "the purge is incomplete";
     const lines = [
       ...notFound.map((oid) => `${oid} was not in the store: it was purged before, or the id is wrong`),
       ...holders.map((holder) => `${holder} still has a copy; purge it too`),
       ...problems,
+      ...(keptBy ? [`the deleted files stay recoverable, because the bucket has ${keptBy}`] : []),
       `${path}: deleted ${pluralize(deletedFiles, "file")}; ${status}`,
     ];
     io.stdout(lines.map((line) => `${plain(line)}\n`).join(""));

@@ -1,8 +1,10 @@
+import type { Agent } from "node:http";
 import type { Readable } from "node:stream";
-import type { BlobItem, BlobPrefix, BlobServiceClient, BlockBlobClient, ContainerClient, RestError } from "@azure/storage-blob";
+import type { BlobItem, BlobPrefix, BlockBlobClient, BlockBlobUploadOptions, ContainerClient, RestError } from "@azure/storage-blob";
 import type { Clock, Random } from "../../base/index.ts";
-import { failedCreate, invalidResponse } from "../common/bucket-failure.ts";
+import { checkStoredMd5, failedCreate, invalidResponse } from "../common/bucket-failure.ts";
 import { getByOpening, toObjectStream, withoutPrefix } from "../common/bucket-reads.ts";
+import { contentMd5 } from "../common/content-md5.ts";
 import { withFileBody } from "../common/file-body.ts";
 import { importPeer } from "../common/import-peer.ts";
 import {
@@ -17,10 +19,11 @@ import {
   type ListRequest,
   type ObjectStream,
   type PutBody,
+  type RecoveryFeature,
 } from "../common/object-store.ts";
 import type { MultipartUploads, StoreDriver } from "../common/store-driver.ts";
 import { AzureBlocks } from "./blocks.ts";
-import { type AzureSdk, createAzureClient } from "./client.ts";
+import { type AzureClient, type AzureSdk, createAzureClient } from "./client.ts";
 import { AzureDirectAccess } from "./direct-access.ts";
 import { azureFailure, callAzure, isBlobNotFound } from "./errors.ts";
 import type { AzureLocation } from "./url.ts";
@@ -40,7 +43,7 @@ interface BlobPage {
 /** Opens a container. Sends no request. Errors: `bad_config`. */
 export async function openAzureStore(location: AzureLocation, deps: AzureStoreDeps): Promise<StoreDriver> {
   const sdk = await importPeer("azblob", () => import("@azure/storage-blob"));
-  return new AzureStore(location, { ...deps, sdk, service: await createAzureClient(sdk, location.account) });
+  return new AzureStore(location, { ...deps, sdk, ...(await createAzureClient(sdk, location.account, deps.clock)) });
 }
 
 /** Object storage in a container of Azure Blob Storage. Each call makes one attempt. */
@@ -50,14 +53,18 @@ class AzureStore implements StoreDriver {
   readonly parts: MultipartUploads;
   readonly #container: ContainerClient;
   readonly #prefix: string;
+  readonly #isForeign: boolean;
+  readonly #agent: Agent;
   readonly #clock: Clock;
 
-  constructor(location: AzureLocation, deps: AzureStoreDeps & { readonly sdk: AzureSdk; readonly service: BlobServiceClient }) {
+  constructor(location: AzureLocation, deps: AzureStoreDeps & AzureClient & { readonly sdk: AzureSdk }) {
     const { sdk, service } = deps;
     const { origin, pathname } = new URL(service.url);
     this.description = `azblob://${location.container}/${location.prefix} at ${origin}${pathname.replace(/\/$/, "")}`;
     this.#container = service.getContainerClient(location.container);
     this.#prefix = location.prefix;
+    this.#isForeign = location.isForeign ?? false;
+    this.#agent = deps.agent;
     this.#clock = deps.clock;
     const blobAt = (key: string) => this.#blobAt(key);
     this.parts = new AzureBlocks({ ...deps, blobAt });
@@ -89,20 +96,14 @@ class AzureStore implements StoreDriver {
 
   async put(key: string, body: PutBody, signal: AbortSignal, onProgress: () => void = () => {}): Promise<void> {
     const blob = this.#blobAt(key);
-    await this.#call("put", key, signal, () =>
-      body instanceof Uint8Array
-        ? blob.upload(body, body.length, { abortSignal: signal })
-        : withFileBody({ ...body, from: 0 }, signal, onProgress, (stream, abortSignal) =>
-            blob.upload(stream, body.sizeBytes, { abortSignal }),
-          ),
-    );
+    await this.#call("put", key, signal, () => uploadBlob(blob, body, {}, signal, onProgress));
   }
 
   async createIfAbsent(key: string, body: Uint8Array, signal: AbortSignal): Promise<CreateResult> {
     const blob = this.#blobAt(key);
     signal.throwIfAborted();
     try {
-      await blob.upload(body, body.length, { conditions: { ifNoneMatch: "*" }, abortSignal: signal });
+      await uploadBlob(blob, body, { conditions: { ifNoneMatch: "*" } }, signal);
       return { outcome: "created" };
     } catch (error) {
       const failure = azureFailure(error, this.#clock);
@@ -112,7 +113,7 @@ class AzureStore implements StoreDriver {
   }
 
   async list(request: ListRequest, signal: AbortSignal): Promise<ListPage> {
-    const maxPageSize = checkListRequest(request);
+    const maxPageSize = checkListRequest(this.#isForeign ? { ...request, prefix: "" } : request);
     const { prefix, delimiter, continuation } = request;
     const options = { prefix: this.#prefix + prefix, abortSignal: signal };
     const blobs = delimiter ? this.#container.listBlobsByHierarchy(delimiter, options) : this.#container.listBlobsFlat(options);
@@ -144,15 +145,44 @@ class AzureStore implements StoreDriver {
     });
   }
 
-  /** The SDK's connection pool belongs to the process, and its idle connections do not keep that alive. */
-  async [Symbol.asyncDispose](): Promise<void> {}
+  async probeRecovery(key: string, signal: AbortSignal): Promise<RecoveryFeature | undefined> {
+    await this.put(key, new Uint8Array(), signal);
+    await this.delete(key, signal);
+    const options = { prefix: this.#prefix + key, includeDeleted: true, includeVersions: true, abortSignal: signal };
+    const kept = await this.#call<IteratorResult<BlobItem>>("list", key, signal, () => this.#container.listBlobsFlat(options).next());
+    if (kept.done) return undefined;
+    return kept.value.versionId ? "versioning" : "soft delete";
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#agent.destroy();
+  }
 
   #blobAt(key: string): BlockBlobClient {
-    checkStoreKey(key);
+    if (!this.#isForeign) checkStoreKey(key);
     return this.#container.getBlockBlobClient(this.#prefix + key);
   }
 
   #call<T>(op: string, key: string, signal: AbortSignal, send: () => Promise<T>): Promise<T> {
     return callAzure({ op, key, clock: this.#clock, signal }, send);
   }
+}
+
+/** Writes a blob in one request. Azure compares the content with the MD5 that is to become its property. */
+async function uploadBlob(
+  blob: BlockBlobClient,
+  body: PutBody,
+  options: BlockBlobUploadOptions,
+  signal: AbortSignal,
+  onProgress: () => void = () => {},
+): Promise<void> {
+  const content = body instanceof Uint8Array ? body : { ...body, from: 0 };
+  const md5 = await contentMd5(content, signal);
+  const blobHTTPHeaders = md5 === undefined ? {} : { blobContentMD5: Buffer.from(md5, "base64") };
+  const send = (bytes: Uint8Array | Readable, sizeBytes: number, abortSignal: AbortSignal) =>
+    blob.upload(bytes, sizeBytes, { ...options, blobHTTPHeaders, abortSignal });
+  const { contentMD5: stored } = await (content instanceof Uint8Array
+    ? send(content, content.length, signal)
+    : withFileBody(content, signal, onProgress, (stream, limited) => send(stream, content.sizeBytes, limited)));
+  checkStoredMd5(md5, stored && Buffer.from(stored).toString("base64"), blob.name);
 }

@@ -74,6 +74,8 @@ export class AzureDirectAccess implements DirectAccess {
     const options = {
       version: sasVersion,
       permissions: sdk.BlobSASPermissions.parse(permission),
+      // An account with a SAS expiration policy requires a start time.
+      startsOn: new Date(clock.now() - maxSkewMs),
       expiresOn: new Date(clock.now() + expiresInMs),
     };
     if (account.kind !== "identity") return { url: await blob.generateSasUrl(options) };

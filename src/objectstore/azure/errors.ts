@@ -11,6 +11,9 @@ import {
 
 const authenticationAdvice = "Azure does not accept this node's credentials; check the account name, and its key, SAS token or identity";
 
+const delegatorAdvice =
+  'this node cannot sign URLs; give its identity the role "Storage Blob Delegator" on the storage account, or set lfs.signed_urls = false';
+
 const adviceByCode: Readonly<Record<string, string>> = {
   AccountIsDisabled: "the storage account is disabled; enable it, or check its subscription",
   AuthorizationFailure: "the storage account refuses this node; check its network rules, and this node's key or SAS token",
@@ -31,8 +34,8 @@ const credentialErrors = [
 ];
 
 /** Classifies an error of the SDK. */
-export function azureFailure(error: unknown, clock: Clock): BucketFailure {
-  const { name, statusCode: status, code: bodyCode, response } = error as Partial<RestError>;
+export function azureFailure(error: unknown, clock: Clock, op = ""): BucketFailure {
+  const { name, message = "", statusCode: status, code: bodyCode, response } = error as Partial<RestError>;
   if (credentialErrors.includes(name ?? "")) {
     const advice =
       "this node gets no credentials for Azure; give it a managed identity, or set AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN";
@@ -48,6 +51,9 @@ export function azureFailure(error: unknown, clock: Clock): BucketFailure {
   if (status === 401 || code === "AuthenticationFailed") {
     return { status, code, advice: clockSkewAdvice(date, clock.now()) ?? authenticationAdvice, isUnauthenticated: true };
   }
+  if (op === "sign" && code === "AuthorizationPermissionMismatch") return { status, code, advice: delegatorAdvice };
+  // Azurite has no code of its own for this.
+  if (code === "Md5Mismatch" || (code === "InvalidOperation" && message.includes("contentMD5"))) return { status, code, isDamaged: true };
   const advice = Object.hasOwn(adviceByCode, code) ? adviceByCode[code] : undefined;
   // These fail reads too, so they must not pass for a store that is read-only.
   const isUnauthenticated = code === "AuthorizationFailure" || code === "KeyBasedAuthenticationNotPermitted";
@@ -75,6 +81,6 @@ export async function callAzure<T>({ op, key, clock, signal }: AzureCall, send: 
     return await send();
   } catch (error) {
     signal.throwIfAborted();
-    throw CodedError.is(error) ? error : bucketError(azureFailure(error, clock), op, key);
+    throw CodedError.is(error) ? error : bucketError(azureFailure(error, clock, op), op, key);
   }
 }

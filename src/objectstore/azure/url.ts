@@ -14,6 +14,8 @@ export interface AzureLocation {
   /** "" or a key prefix that ends in "/". */
   readonly prefix: string;
   readonly account: AzureAccount;
+  /** Whether another program chooses the keys, so that the rules of `ObjectStore` for them do not apply. Default false. */
+  readonly isForeign?: boolean;
   /** The account's endpoint in URLs that clients get, if it differs. */
   readonly publicEndpoint?: string | undefined;
 }

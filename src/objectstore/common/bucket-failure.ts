@@ -14,6 +14,10 @@ export interface BucketFailure {
   readonly isUnauthenticated?: boolean;
   /** True if the failure says nothing about this request, whatever its status. */
   readonly isTransient?: boolean;
+  /** True if the store refuses the request until its setup changes, whatever the status. */
+  readonly isRefused?: boolean;
+  /** True if the store has discarded an upload that does not match its checksum. */
+  readonly isDamaged?: boolean;
   readonly retryAfter?: string | undefined;
   /** The response's Date header. */
   readonly date?: string | undefined;
@@ -24,6 +28,8 @@ export const noCredentialsCode = "NoCredentials";
 
 /** The cause and the remedy if a store throttles requests. */
 export const throttlingAdvice = "the object store throttles requests; lower the load or raise its rate limit";
+
+const damageAdvice = "an upload arrived damaged; check this machine's memory, and any proxy on the way to the object store";
 
 /** The delay before a create-only write is retried, if an overloaded store specifies none. */
 const minPauseMs = 500;
@@ -94,10 +100,10 @@ export function bucketError(failure: BucketFailure, op: string, key: string): Co
   return new CodedError("store_unavailable", message, fields, { retryAfterMs: pauseMs || defaultPauseMs });
 }
 
-/** The result of a create-only write that failed without finding an object. Errors: `store_unavailable` if the request was never sent. */
+/** The result of a create-only write that failed without finding an object. Errors: `store_unavailable` if it cannot have been applied. */
 export function failedCreate(error: unknown, failure: BucketFailure, key: string, signal: AbortSignal): CreateResult {
   if (signal.aborted) return { outcome: "unknown", detail: "timed out", refused: false };
-  if (isUnsent(error, failure)) throw bucketError(failure, "create", key);
+  if (failure.isDamaged || isUnsent(error, failure)) throw bucketError(failure, "create", key);
   const pauseMs = overloadPauseMs(failure);
   const advice = adviceFor(failure);
   return {
@@ -113,6 +119,12 @@ export function invalidResponse(op: string, key: string): CodedError {
   return new CodedError("store_unavailable", "the object store's response is invalid", { op, key, transient: true });
 }
 
+/** Throws `store_unavailable` if the store reports another MD5 than that of the upload, although it should have refused that. */
+export function checkStoredMd5(sent: string | undefined, stored: string | undefined, key: string): void {
+  if (sent === undefined || stored === undefined || sent === stored) return;
+  throw new CodedError("store_unavailable", damageAdvice, { op: "put", key, transient: true });
+}
+
 function isUnsent(error: unknown, { status, code, isUnauthenticated }: BucketFailure): boolean {
   if (status !== undefined) return false;
   // Node reports the failures of all addresses of a host as one `AggregateError`.
@@ -120,7 +132,8 @@ function isUnsent(error: unknown, { status, code, isUnauthenticated }: BucketFai
   return error instanceof Error && unsentMessages.some((pattern) => pattern.test(error.message));
 }
 
-function adviceFor({ status, code, advice }: BucketFailure): string | undefined {
+function adviceFor({ status, code, advice, isDamaged }: BucketFailure): string | undefined {
+  if (isDamaged) return damageAdvice;
   if (status === 407) return "the proxy requires authentication; put USER:PASSWORD@ into the URL in HTTPS_PROXY or HTTP_PROXY";
   return status === 429 ? throttlingAdvice : (advice ?? connectionAdvice.get(code));
 }
@@ -131,8 +144,9 @@ function describe({ status, code }: BucketFailure): string {
 }
 
 /** True if the store understood the request and refuses it. */
-export function isRefusedFailure({ status, isUnauthenticated, isTransient }: BucketFailure): boolean {
-  if (status === undefined || isUnauthenticated || isTransient) return false;
+export function isRefusedFailure({ status, isUnauthenticated, isTransient, isRefused, isDamaged }: BucketFailure): boolean {
+  if (isRefused) return true;
+  if (status === undefined || isUnauthenticated || isTransient || isDamaged) return false;
   return status === 501 || (status >= 400 && status < 500 && ![404, 407, 408, 409, 410, 412, 425, 429, 499].includes(status));
 }
 

@@ -171,7 +171,16 @@ export interface ObjectStore extends AsyncDisposable {
 
   /** Removes the leftovers of uploads that were interrupted long ago, for example because their node was killed. Returns their number. */
   removeStaleUploads?(signal: AbortSignal): Promise<number>;
+
+  /**
+   * Writes and deletes an empty object at an unused key, and returns the feature of the bucket that keeps it recoverable, if any. Unlike
+   * reading the bucket's settings, that needs no further permission.
+   */
+  probeRecovery?(key: string, signal: AbortSignal): Promise<RecoveryFeature | undefined>;
 }
+
+/** A feature of a bucket that keeps deleted objects. */
+export type RecoveryFeature = "versioning" | "soft delete";
 
 /** A store, with the time and randomness that retries and unique keys need. */
 export interface StoreDeps {

@@ -23,17 +23,23 @@ export interface MultipartUploads {
   /** Returns the ETag that `complete` needs. Calls `onProgress` whenever the store consumes more of the part. */
   send(upload: MultipartUpload, part: FilePart, signal: AbortSignal, onProgress: () => void): Promise<string>;
 
-  /** Assembles the parts into one object. Also succeeds if an earlier attempt did so and its response was lost. */
+  /**
+   * Assembles the parts into one object. Also succeeds if an earlier attempt did so and its response was lost. Its error has
+   * `fields.partsLost` if another write of the key has discarded the parts.
+   */
   complete(upload: MultipartUpload, tags: readonly string[], signal: AbortSignal): Promise<void>;
 
   /** Aborts an unfinished upload and removes its parts. Succeeds if there are none. */
   abort(upload: MultipartUpload, signal: AbortSignal): Promise<void>;
 }
 
+/** Reports that the store consumes more of a file. A driver that resumes uploads also reports how many bytes a retry can skip. */
+export type OnProgress = (persistedBytes?: number) => void;
+
 /** A store that makes one attempt for each call. `ManagedStore` adds deadlines and retries. */
 export interface StoreDriver extends ObjectStore {
   /** Calls `onProgress`, if it can, whenever the store consumes more of a file. */
-  put(key: string, body: PutBody, signal: AbortSignal, onProgress?: () => void): Promise<void>;
+  put(key: string, body: PutBody, signal: AbortSignal, onProgress?: OnProgress): Promise<void>;
 
   /** Sends one request. Its page may be short or empty although more follow. */
   list(request: ListRequest, signal: AbortSignal): Promise<ListPage>;

@@ -1,7 +1,8 @@
 import { Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent } from "node:https";
 import { BlockList, isIP } from "node:net";
-import { CodedError } from "../../base/index.ts";
+import { type Clock, CodedError } from "../../base/index.ts";
+import { withConnectTimeout } from "./connect-timeout.ts";
 
 const pool = { keepAlive: true, maxSockets: 128 };
 
@@ -58,12 +59,17 @@ function variable(name: string, env: Environment): string {
 }
 
 /** A connection pool for one endpoint. It obeys the proxy variables. Errors: `bad_config`. */
-export async function createStoreAgent(endpoint: string, env: Environment): Promise<HttpAgent> {
+export async function createStoreAgent(endpoint: string, env: Environment, clock: Clock): Promise<HttpAgent> {
   const { protocol, hostname, port } = new URL(endpoint);
   const isTls = protocol === "https:";
   const destination = { host: hostname.replace(/^\[|\]$/g, ""), port: Number(port || (isTls ? 443 : 80)) };
   const proxy = bypassesProxy(destination, env) ? undefined : proxyOf(isTls ? "https" : "http", env);
-  if (!proxy) return isTls ? new HttpsAgent(pool) : new HttpAgent(pool);
-  if (isTls) return new (await import("https-proxy-agent")).HttpsProxyAgent(proxy, pool);
-  return new (await import("http-proxy-agent")).HttpProxyAgent(proxy, pool);
+  if (!proxy) return createDirectAgent(endpoint, clock);
+  const ProxyAgent = isTls ? (await import("https-proxy-agent")).HttpsProxyAgent : (await import("http-proxy-agent")).HttpProxyAgent;
+  return withConnectTimeout<HttpAgent>(new ProxyAgent(proxy, pool), clock);
+}
+
+/** A connection pool for one endpoint, without a proxy. */
+export function createDirectAgent(endpoint: string, clock: Clock): HttpAgent {
+  return withConnectTimeout(endpoint.startsWith("https:") ? new HttpsAgent(pool) : new HttpAgent(pool), clock);
 }

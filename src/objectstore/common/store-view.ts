@@ -13,6 +13,7 @@ export function storeView(store: ObjectStore, replaced: Partial<ObjectStore>): O
     direct: store.direct,
     ...(store.probe && { probe: store.probe.bind(store) }),
     ...(store.removeStaleUploads && { removeStaleUploads: store.removeStaleUploads.bind(store) }),
+    ...(store.probeRecovery && { probeRecovery: store.probeRecovery.bind(store) }),
     get: (key, maxBytes, signal) => store.get(key, maxBytes, signal),
     open: (key, signal, range) => store.open(key, signal, range),
     list: (request, signal) => store.list(request, signal),

@@ -41,8 +41,9 @@ export class GcsCredentials {
       return url;
     } catch {
       signal.throwIfAborted();
+      this.reload();
       const advice =
-        'this node cannot sign URLs; enable the IAM Service Account Credentials API and give its service account the role "roles/iam.serviceAccountTokenCreator" on itself, or set lfs.signed_urls = false';
+        'this node cannot sign URLs; enable the IAM Service Account Credentials API and give its service account (on GKE, link one) the role "roles/iam.serviceAccountTokenCreator" on itself, or set lfs.signed_urls = false';
       throw new GcsError({ status: undefined, code: "SigningError", advice });
     }
   }
@@ -59,6 +60,20 @@ export class GcsCredentials {
     const storage = new this.#sdk.Storage({ projectId: "unused" });
     // A private key then signs its own tokens, which saves the requests to the token endpoint.
     storage.authClient.useJWTAccessWithScope = true;
+    rememberAccount(storage.authClient);
     return storage;
   }
+}
+
+/** Without this, the library asks the metadata server for the name of the service account twice for each URL that it signs. */
+function rememberAccount(auth: Storage["authClient"]): void {
+  const lookUp = auth.getCredentials.bind(auth);
+  let account: Promise<object> | undefined;
+  auth.getCredentials = () => {
+    account ??= lookUp().catch((error: unknown) => {
+      account = undefined;
+      throw error;
+    });
+    return account;
+  };
 }

@@ -15,6 +15,7 @@ export class GcsError extends Error {
 
 const jsonErrorSchema = z.object({ error: z.object({ errors: z.array(z.object({ reason: z.string() })) }) });
 
+const orgPolicyCode = "orgPolicyConstraintFailed";
 const missingBucketAdvice = "the bucket does not exist; create it, or correct its name in object_storage.url";
 const permissionAdvice =
   'this node lacks a permission; give its service account the role "roles/storage.objectUser" on the bucket, and its VM the scope "cloud-platform"';
@@ -25,6 +26,7 @@ const adviceByCode: ReadonlyMap<string, string> = new Map([
   ["forbidden", permissionAdvice],
   ["insufficientPermissions", permissionAdvice],
   ["NoSuchBucket", missingBucketAdvice],
+  [orgPolicyCode, "an organization policy forbids the request; check the constraints of the bucket's project"],
   ["retentionPolicyNotMet", "a retention policy protects the object; use a bucket without one"],
   ["RetentionPolicyNotMet", "a retention policy protects the object; use a bucket without one"],
 ]);
@@ -44,7 +46,17 @@ export function responseError(
     return new GcsError({ status, code, advice, isUnauthenticated: true });
   }
   const advice = status === 404 && json && isAboutBucket ? missingBucketAdvice : adviceByCode.get(code);
-  return new GcsError({ status, code, advice, date: headers.date, retryAfter: headers["retry-after"] });
+  // The reason of a wrong checksum is "invalid", like that of many other errors.
+  const isDamaged = status === 400 && (code === "BadDigest" || /match calculated (?:MD5|CRC32C)/.test(text));
+  return new GcsError({
+    status,
+    code,
+    advice,
+    isDamaged,
+    isRefused: code === orgPolicyCode,
+    date: headers.date,
+    retryAfter: headers["retry-after"],
+  });
 }
 
 /** Classifies any error of a request. */

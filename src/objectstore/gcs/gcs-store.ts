@@ -1,6 +1,6 @@
 import type { Agent } from "node:http";
 import * as z from "zod";
-import type { Clock } from "../../base/index.ts";
+import { type Clock, CodedError } from "../../base/index.ts";
 import { failedCreate, invalidResponse } from "../common/bucket-failure.ts";
 import { getByOpening, isWholeObject, toObjectStream, withoutPrefix } from "../common/bucket-reads.ts";
 import { importPeer } from "../common/import-peer.ts";
@@ -16,8 +16,9 @@ import {
   type ListRequest,
   type ObjectStream,
   type PutBody,
+  type RecoveryFeature,
 } from "../common/object-store.ts";
-import type { StoreDriver } from "../common/store-driver.ts";
+import type { OnProgress, StoreDriver } from "../common/store-driver.ts";
 import { createStoreAgent } from "../common/store-proxy.ts";
 import { GcsCredentials } from "./credentials.ts";
 import { GcsDirectAccess } from "./direct-access.ts";
@@ -28,11 +29,12 @@ import type { GcsLocation } from "./url.ts";
 
 const pageSchema = z.object({
   kind: z.literal("storage#objects"),
-  items: z.array(z.object({ name: z.string(), size: z.coerce.number(), updated: z.coerce.date() })).default([]),
+  items: z.array(z.object({ name: z.string(), size: z.coerce.number(), timeCreated: z.coerce.date() })).default([]),
   prefixes: z.array(z.string()).default([]),
   nextPageToken: z.string().optional(),
 });
-const pageFields = "kind,items(name,size,updated),prefixes,nextPageToken";
+/** Unlike `timeCreated`, `updated` also moves when a lifecycle rule changes the storage class. */
+const pageFields = "kind,items(name,size,timeCreated),prefixes,nextPageToken";
 
 /** Opens a bucket. Sends no request. Errors: `bad_config`. */
 export async function openGcsStore(location: GcsLocation, { clock }: { readonly clock: Clock }): Promise<StoreDriver> {
@@ -40,7 +42,7 @@ export async function openGcsStore(location: GcsLocation, { clock }: { readonly 
   return new GcsStore(location, {
     clock,
     credentials: sdk && new GcsCredentials(sdk, clock),
-    agent: await createStoreAgent(location.endpoint, process.env),
+    agent: await createStoreAgent(location.endpoint, process.env, clock),
   });
 }
 
@@ -102,7 +104,7 @@ class GcsStore implements StoreDriver {
     });
   }
 
-  async put(key: string, body: PutBody, signal: AbortSignal, onProgress: () => void = () => {}): Promise<void> {
+  async put(key: string, body: PutBody, signal: AbortSignal, onProgress: OnProgress = () => {}): Promise<void> {
     await callGcs("put", key, signal, () => this.#uploads.put(this.#nameOf(key), body, signal, onProgress));
   }
 
@@ -114,13 +116,21 @@ class GcsStore implements StoreDriver {
       return { outcome: "created" };
     } catch (error) {
       const failure = gcsFailure(error);
-      return failure.status === 412 ? { outcome: "occupied" } : failedCreate(error, failure, key, signal);
+      // An organization policy also fails a request with 412.
+      return failure.status === 412 && failure.code === "conditionNotMet"
+        ? { outcome: "occupied" }
+        : failedCreate(error, failure, key, signal);
     }
   }
 
-  async list(request: ListRequest, signal: AbortSignal): Promise<ListPage> {
-    const { bucket, prefix } = this.#location;
-    const query = new URLSearchParams({ prefix: prefix + request.prefix, maxResults: `${checkListRequest(request)}`, fields: pageFields });
+  list(request: ListRequest, signal: AbortSignal): Promise<ListPage> {
+    return this.#list(request, {}, signal);
+  }
+
+  async #list(request: ListRequest, filter: Readonly<Record<string, string>>, signal: AbortSignal): Promise<ListPage> {
+    const { bucket, prefix, isForeign } = this.#location;
+    const maxResults = `${checkListRequest(isForeign ? { ...request, prefix: "" } : request)}`;
+    const query = new URLSearchParams({ prefix: prefix + request.prefix, maxResults, fields: pageFields, ...filter });
     if (request.delimiter) query.set("delimiter", request.delimiter);
     if (request.continuation) query.set("pageToken", request.continuation);
     const { json } = await callGcs("list", request.prefix, signal, () =>
@@ -129,10 +139,10 @@ class GcsStore implements StoreDriver {
     const page = pageSchema.safeParse(json).data;
     if (!page) throw invalidResponse("list", request.prefix);
     return {
-      objects: page.items.map(({ name, size, updated }) => ({
+      objects: page.items.map(({ name, size, timeCreated }) => ({
         key: withoutPrefix(name, prefix),
         sizeBytes: size,
-        lastModifiedMs: updated.getTime(),
+        lastModifiedMs: timeCreated.getTime(),
       })),
       prefixes: page.prefixes.map((name) => withoutPrefix(name, prefix)),
       next: page.nextPageToken || undefined,
@@ -144,6 +154,20 @@ class GcsStore implements StoreDriver {
     await callGcs("delete", key, signal, async () => {
       await this.#requests.send({ method: "DELETE", path }, signal).catch((error: unknown) => this.#confirmAbsent(key, error, signal));
     });
+  }
+
+  async probeRecovery(key: string, signal: AbortSignal): Promise<RecoveryFeature | undefined> {
+    await this.put(key, new Uint8Array(), signal);
+    await this.delete(key, signal);
+    const isListed = async (filter: string) => (await this.#list({ prefix: key }, { [filter]: "true" }, signal)).objects.length > 0;
+    if (await isListed("versions")) return "versioning";
+    try {
+      return (await isListed("softDeleted")) ? "soft delete" : undefined;
+    } catch (error) {
+      // A bucket without soft delete refuses this list.
+      if (CodedError.is(error) && String(error.fields["answer"]).startsWith("400 ")) return undefined;
+      throw error;
+    }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -165,11 +189,11 @@ class GcsStore implements StoreDriver {
   }
 
   #nameOf(key: string): string {
-    checkStoreKey(key);
+    if (!this.#location.isForeign) checkStoreKey(key);
     return this.#location.prefix + key;
   }
 
   #xmlPath(key: string): string {
-    return `/${this.#location.bucket}/${encodeURI(this.#nameOf(key))}`;
+    return `/${this.#location.bucket}/${this.#nameOf(key).split("/").map(encodeURIComponent).join("/")}`;
   }
 }

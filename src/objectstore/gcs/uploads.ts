@@ -1,16 +1,24 @@
 import type { Readable } from "node:stream";
 import * as z from "zod";
-import { invalidResponse } from "../common/bucket-failure.ts";
+import { checkStoredMd5, invalidResponse } from "../common/bucket-failure.ts";
+import { contentMd5 } from "../common/content-md5.ts";
 import { withFileBody } from "../common/file-body.ts";
 import type { PutBody } from "../common/object-store.ts";
+import type { OnProgress } from "../common/store-driver.ts";
 import { gcsFailure } from "./errors.ts";
 import type { GcsRequests } from "./requests.ts";
 
 type FileBody = Exclude<PutBody, Uint8Array>;
 
-/** A resumable upload in progress. */
-interface Session {
+/** The object that an upload must produce. */
+interface Content {
   readonly name: string;
+  readonly sizeBytes: number;
+  readonly md5: string | undefined;
+}
+
+/** A resumable upload in progress. */
+interface Session extends Content {
   readonly path: string;
   persistedBytes: number;
 }
@@ -19,7 +27,7 @@ interface Session {
 const chunkBytes = 32 * 1024 ** 2;
 const resumeIncomplete = 308;
 const contentType = "application/octet-stream";
-const objectSchema = z.object({ size: z.coerce.number() });
+const objectSchema = z.object({ size: z.coerce.number(), md5Hash: z.string().optional() });
 
 /**
  * Writes objects through the JSON API. An unfinished resumable upload needs no cleanup: it is invisible, is not billed, and expires after a
@@ -36,38 +44,39 @@ export class GcsUploads {
     this.#requests = requests;
   }
 
-  async put(name: string, body: PutBody, signal: AbortSignal, onProgress: () => void): Promise<void> {
-    if (body instanceof Uint8Array) return await this.#putAtOnce({ name }, body, body.length, signal);
+  async put(name: string, body: PutBody, signal: AbortSignal, onProgress: OnProgress): Promise<void> {
+    if (body instanceof Uint8Array) return await this.#putAtOnce(await contentOf(name, body, signal), {}, body, signal);
     if (body.sizeBytes > chunkBytes) return await this.#putResumable(name, body, signal, onProgress);
-    await withFileBody({ ...body, from: 0 }, signal, onProgress, (stream, limited) =>
-      this.#putAtOnce({ name }, stream, body.sizeBytes, limited),
-    );
+    const content = await contentOf(name, body, signal);
+    await withFileBody({ ...body, from: 0 }, signal, onProgress, (stream, limited) => this.#putAtOnce(content, {}, stream, limited));
   }
 
   /** Fails with status 412 if the object exists. */
-  create(name: string, body: Uint8Array, signal: AbortSignal): Promise<void> {
-    return this.#putAtOnce({ name, ifGenerationMatch: "0" }, body, body.length, signal);
+  async create(name: string, body: Uint8Array, signal: AbortSignal): Promise<void> {
+    await this.#putAtOnce(await contentOf(name, body, signal), { ifGenerationMatch: "0" }, body, signal);
   }
 
   async #putAtOnce(
-    query: { readonly name: string; readonly ifGenerationMatch?: string },
+    content: Content,
+    conditions: { readonly ifGenerationMatch?: string },
     body: Uint8Array | Readable,
-    sizeBytes: number,
     signal: AbortSignal,
   ): Promise<void> {
-    const path = this.#uploadPath({ uploadType: "media", ...query });
-    const headers = { "content-type": contentType, "content-length": `${sizeBytes}` };
+    const path = this.#uploadPath({ uploadType: "media", name: content.name, ...conditions });
+    const headers = { "content-type": contentType, "content-length": `${content.sizeBytes}`, ...hashHeader(content) };
     const { json } = await this.#requests.send({ method: "POST", path, headers, body, isAboutBucket: true }, signal);
-    checkStored(json, query.name, sizeBytes);
+    checkStored(json, content);
   }
 
-  async #putResumable(name: string, body: FileBody, signal: AbortSignal, onProgress: () => void): Promise<void> {
+  async #putResumable(name: string, body: FileBody, signal: AbortSignal, onProgress: OnProgress): Promise<void> {
     const earlier = this.#sessions.get(body);
-    const session = earlier?.name === name ? earlier : await this.#begin(name, body.sizeBytes, signal);
+    const session = earlier?.name === name ? earlier : await this.#begin(await contentOf(name, body, signal), signal);
     this.#sessions.set(body, session);
     try {
-      while (session.persistedBytes < body.sizeBytes) session.persistedBytes = await this.#sendChunk(session, body, signal, onProgress);
-      this.#sessions.delete(body);
+      while (session.persistedBytes < body.sizeBytes) {
+        session.persistedBytes = await this.#sendChunk(session, body, signal, onProgress);
+        onProgress(session.persistedBytes);
+      }
     } catch (error) {
       const { status = 0 } = gcsFailure(error);
       // Google requires a new session after a client error.
@@ -76,26 +85,35 @@ export class GcsUploads {
     }
   }
 
-  async #begin(name: string, sizeBytes: number, signal: AbortSignal): Promise<Session> {
+  async #begin(content: Content, signal: AbortSignal): Promise<Session> {
+    const { name, sizeBytes, md5: md5Hash } = content;
     const path = this.#uploadPath({ uploadType: "resumable", name });
-    const headers = { "x-upload-content-type": contentType, "x-upload-content-length": `${sizeBytes}` };
-    const { response } = await this.#requests.send({ method: "POST", path, headers, isAboutBucket: true }, signal);
+    const headers = { "content-type": "application/json", "x-upload-content-type": contentType, "x-upload-content-length": `${sizeBytes}` };
+    const body = Buffer.from(JSON.stringify({ md5Hash }));
+    const { response } = await this.#requests.send({ method: "POST", path, headers, body, isAboutBucket: true }, signal);
     const { location = "" } = response.headers;
     if (!URL.canParse(location)) throw invalidResponse("put", name);
     const { pathname, search } = new URL(location);
-    return { name, path: pathname + search, persistedBytes: 0 };
+    return { ...content, path: pathname + search, persistedBytes: 0 };
   }
 
   /** Returns how many bytes of the file are persisted. Cloud Storage ignores bytes of the chunk that it already has. */
-  async #sendChunk(session: Session, { file, sizeBytes }: FileBody, signal: AbortSignal, onProgress: () => void): Promise<number> {
-    const { name, path, persistedBytes: from } = session;
-    const chunk = { file, from, sizeBytes: Math.min(chunkBytes, sizeBytes - from) };
-    const headers = { "content-length": `${chunk.sizeBytes}`, "content-range": `bytes ${from}-${from + chunk.sizeBytes - 1}/${sizeBytes}` };
+  async #sendChunk(session: Session, source: FileBody, signal: AbortSignal, onProgress: () => void): Promise<number> {
+    const { name, path, sizeBytes, persistedBytes: from } = session;
+    const chunk = { file: source.file, from, sizeBytes: Math.min(chunkBytes, sizeBytes - from) };
+    const end = from + chunk.sizeBytes;
+    const headers = {
+      "content-length": `${chunk.sizeBytes}`,
+      "content-range": `bytes ${from}-${end - 1}/${sizeBytes}`,
+      ...(end === sizeBytes ? hashHeader(session) : {}),
+    };
     const { response, json } = await withFileBody(chunk, signal, onProgress, (body, limited) =>
       this.#requests.send({ method: "PUT", path, headers, body }, limited, resumeIncomplete),
     );
     if (response.statusCode !== resumeIncomplete) {
-      checkStored(json, name, sizeBytes);
+      // The session is over, even if its object is wrong.
+      this.#sessions.delete(source);
+      checkStored(json, session);
       return sizeBytes;
     }
     const persistedBytes = Number(/^bytes=0-(\d+)$/.exec(response.headers.range ?? "")?.[1]) + 1;
@@ -108,7 +126,19 @@ export class GcsUploads {
   }
 }
 
+async function contentOf(name: string, body: PutBody, signal: AbortSignal): Promise<Content> {
+  if (body instanceof Uint8Array) return { name, sizeBytes: body.length, md5: await contentMd5(body, signal) };
+  return { name, sizeBytes: body.sizeBytes, md5: await contentMd5({ ...body, from: 0 }, signal) };
+}
+
+/** Cloud Storage compares only whole objects, so this belongs on the request with the last byte. */
+function hashHeader({ md5 }: Content): Record<string, string> {
+  return md5 === undefined ? {} : { "x-goog-hash": `md5=${md5}` };
+}
+
 /** A status of 200 alone may come from a proxy. */
-function checkStored(json: unknown, name: string, sizeBytes: number): void {
-  if (objectSchema.safeParse(json).data?.size !== sizeBytes) throw invalidResponse("put", name);
+function checkStored(json: unknown, { name, sizeBytes, md5 }: Content): void {
+  const stored = objectSchema.safeParse(json).data;
+  if (stored?.size !== sizeBytes) throw invalidResponse("put", name);
+  checkStoredMd5(md5, stored.md5Hash, name);
 }

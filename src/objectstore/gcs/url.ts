@@ -11,6 +11,8 @@ export interface GcsLocation {
   readonly anonymous: boolean;
   /** The origin in URLs that clients get, if it differs. */
   readonly publicEndpoint?: string | undefined;
+  /** Whether another program chooses the keys, so that the rules of `ObjectStore` for them do not apply. Default false. */
+  readonly isForeign?: boolean;
   /** The base URL of the service accounts in the IAM Credentials API. Default: Google's. */
   readonly signingEndpoint?: string;
 }

@@ -10,8 +10,9 @@ import {
   type ObjectStore,
   type ObjectStream,
   type PutBody,
+  type RecoveryFeature,
 } from "../common/object-store.ts";
-import type { MultipartUpload, MultipartUploads, StoreDriver } from "../common/store-driver.ts";
+import type { MultipartUpload, MultipartUploads, OnProgress, StoreDriver } from "../common/store-driver.ts";
 import { putMultipart, singlePutBytes } from "./put-multipart.ts";
 import { type RequestDeps, type RequestKind, type RequestOptions, Requests } from "./requests.ts";
 
@@ -162,6 +163,11 @@ export class ManagedStore implements ObjectStore {
     return await this.#requests.retry(kind, signal, async (limited) => (await this.#driver.removeStaleUploads?.(limited)) ?? 0);
   }
 
+  async probeRecovery(key: string, signal: AbortSignal): Promise<RecoveryFeature | undefined> {
+    const probe = this.#driver.probeRecovery?.bind(this.#driver);
+    return probe && (await this.#requests.retry(this.#smallRequest("put", key), signal, (limited) => probe(key, limited)));
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#requests[Symbol.asyncDispose]();
     using _timer = this.#clock.timer(closeTimeoutMs, () => this.#closing.abort(new CodedError("cancelled", "the store is closed")));
@@ -235,13 +241,16 @@ export class ManagedStore implements ObjectStore {
     { op, writtenKey }: Omit<RequestKind, "timeoutMs">,
     sizeBytes: number,
     signal: AbortSignal,
-    send: (signal: AbortSignal, onProgress: () => void) => Promise<T>,
+    send: (signal: AbortSignal, onProgress: OnProgress) => Promise<T>,
   ): Promise<T> {
-    return this.#requests.retry({ op, writtenKey, timeoutMs: this.#writeTimeoutMs(sizeBytes) }, signal, async (limited) => {
+    let mostPersisted = 0;
+    const kind = { op, writtenKey, timeoutMs: this.#writeTimeoutMs(sizeBytes), persistedBytes: () => mostPersisted };
+    return this.#requests.retry(kind, signal, async (limited) => {
       const stalled = sharedAbortController();
       using linked = linkSignals(limited, stalled.signal);
       let timer: Disposable | undefined;
-      const onProgress = () => {
+      const onProgress = (persistedBytes = 0) => {
+        mostPersisted = Math.max(mostPersisted, persistedBytes);
         timer?.[Symbol.dispose]();
         timer = this.#clock.timer(this.#options.idleTimeoutMs, () => {
           stalled.abort(new CodedError("store_unavailable", "the object store stopped taking data", { op, transient: true }));

@@ -7,6 +7,7 @@ const minPartBytes = 16 * 1024 ** 2;
 const maxParts = 10_000;
 const maxObjectBytes = 5 * 1024 ** 4;
 const partConcurrency = 4;
+const maxUploads = 4;
 
 /**
  * Splits a file into parts that S3 accepts: at most 10,000, of at least 16 MiB except for the last one. Errors: `limit_exceeded` above 5
@@ -34,10 +35,20 @@ export interface PartRequests {
 
 /**
  * Uploads a file in concurrent parts and assembles them into one object. Each part is streamed from the file. If the upload fails, it is
- * aborted, since its parts would stay in the store and be billed.
+ * aborted, since its parts would stay in the store and be billed. It starts again if a concurrent write of the key has discarded them.
  */
 export async function putMultipart(requests: PartRequests, file: string, sizeBytes: number, signal: AbortSignal): Promise<void> {
   const parts = partsOf(file, sizeBytes);
+  for (let uploads = 1; ; uploads++) {
+    try {
+      return await uploadOnce(requests, parts, signal);
+    } catch (error) {
+      if (uploads === maxUploads || !CodedError.is(error) || error.fields["partsLost"] !== true) throw error;
+    }
+  }
+}
+
+async function uploadOnce(requests: PartRequests, parts: readonly FilePart[], signal: AbortSignal): Promise<void> {
   const upload = await requests.begin(signal);
   try {
     const tags: string[] = [];

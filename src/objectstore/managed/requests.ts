@@ -28,6 +28,8 @@ export interface RequestKind {
   readonly timeoutMs: number;
   /** The key that it writes or deletes. */
   readonly writtenKey?: string | undefined;
+  /** The most bytes of a resumable upload that the store has had. Whenever that grows, the request gets a new retry budget. */
+  readonly persistedBytes?: () => number;
 }
 
 type Send<T> = (signal: AbortSignal) => Promise<T>;
@@ -129,12 +131,14 @@ export class Requests implements AsyncDisposable {
   /** Like `retry`, but the request counts as running until its permit is disposed. */
   async hold<T>(kind: RequestKind, signal: AbortSignal, send: Send<T>): Promise<{ readonly result: T; readonly permit: Disposable }> {
     const { clock, random } = this.#deps;
-    const plan = new RetryPlan(this.#options, random);
+    let plan = new RetryPlan(this.#options, random);
     for (;;) {
+      const persistedBefore = kind.persistedBytes?.();
       try {
         return await this.#attempt(kind, plan.slowedSinceMs, signal, send);
       } catch (error) {
         signal.throwIfAborted();
+        if (kind.persistedBytes?.() !== persistedBefore) plan = new RetryPlan(this.#options, random);
         const pauseMs = plan.backoffAfter(error, clock.monotonic());
         if (pauseMs === undefined) throw error;
         // A request holds no permit during its backoff.

@@ -2,8 +2,9 @@ import { readFile } from "node:fs/promises";
 import { type ClientRequest, Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent } from "node:https";
 import { createSecureContext, rootCertificates, type SecureContext } from "node:tls";
-import { CodedError, errnoOf } from "../../base/index.ts";
+import { type Clock, CodedError, errnoOf } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import { withConnectTimeout } from "../common/connect-timeout.ts";
 import { bypassesProxy, type Destination, type Environment, proxyOf } from "../common/store-proxy.ts";
 
 /** What `http.request` needs of an agent. */
@@ -21,13 +22,19 @@ export interface S3Agents {
 const pool = { keepAlive: true, maxSockets: 128 };
 
 /** Creates agents that obey the proxy variables and `AWS_CA_BUNDLE`. Errors: `bad_config`. */
-export async function createS3Agents(endpoint: string | undefined, env: Environment, logger: Logger): Promise<S3Agents> {
+export async function createS3Agents(
+  endpoint: string | undefined,
+  env: Environment,
+  { logger, clock }: { readonly logger: Logger; readonly clock: Clock },
+): Promise<S3Agents> {
+  const limited = <A extends HttpAgent>(agent: A): A => withConnectTimeout(agent, clock);
   const tls = endpoint?.startsWith("http:") ? {} : await trustedCas(env);
-  const httpAgent = new HttpAgent(pool);
-  const httpsAgent = new HttpsAgent({ ...pool, ...tls });
+  const httpAgent = limited(new HttpAgent(pool));
+  const httpsAgent = limited(new HttpsAgent({ ...pool, ...tls }));
   const [httpProxy, httpsProxy] = [usableProxy("http", env, logger), usableProxy("https", env, logger)];
-  if (httpProxy) route(httpAgent, new (await import("http-proxy-agent")).HttpProxyAgent(httpProxy, { ...pool, ...tls }), tls, env);
-  if (httpsProxy) route(httpsAgent, new (await import("https-proxy-agent")).HttpsProxyAgent(httpsProxy, { ...pool, ...tls }), tls, env);
+  if (httpProxy) route(httpAgent, limited(new (await import("http-proxy-agent")).HttpProxyAgent(httpProxy, { ...pool, ...tls })), tls, env);
+  if (httpsProxy)
+    route(httpsAgent, limited(new (await import("https-proxy-agent")).HttpsProxyAgent(httpsProxy, { ...pool, ...tls })), tls, env);
   return { httpAgent, httpsAgent };
 }
 

@@ -54,13 +54,14 @@ export function isRangeNotSatisfiable(error: unknown): boolean {
 /** True if the store compared an upload with its digest and refuses it. */
 export function isBadDigest(error: unknown): boolean {
   const { status, name } = failureOf(error);
-  return status === 400 && (name === "BadDigest" || name === "XAmzContentChecksumMismatch");
+  return status === 400 && ["BadDigest", "XAmzContentChecksumMismatch", "XAmzContentSHA256Mismatch"].includes(name);
 }
 
 /** True if a create-only write found an existing object. Some stores respond with 304 instead of 412. */
 export function isOccupied(error: unknown): boolean {
-  const { status } = failureOf(error);
-  return status === 412 || status === 304;
+  const { status, name } = failureOf(error);
+  // Any other code names another precondition than ours.
+  return status === 304 || (status === 412 && (name === "PreconditionFailed" || name === "Error"));
 }
 
 /** An error of the SDK, without its secrets. */
@@ -75,6 +76,7 @@ export function s3BucketFailure(error: unknown, op: string): BucketFailure {
     isUnauthenticated: wrongCredentials.includes(name),
     // S3 responds with 400 RequestTimeout if a body arrives too slowly. A mistake in the setup ends when someone corrects it.
     isTransient: name === "RequestTimeout" || setupMistake(failure) !== undefined,
+    isDamaged: isBadDigest(error),
     retryAfter: headers["retry-after"],
     date: headers["date"],
   };

@@ -1,8 +1,8 @@
 import type { S3Client } from "@aws-sdk/client-s3";
 import { CodedError, type Random, randomHex } from "../../base/index.ts";
+import { contentMd5 } from "../common/content-md5.ts";
 import { withFileBody } from "../common/file-body.ts";
 import type { FilePart, MultipartUpload, MultipartUploads } from "../common/store-driver.ts";
-import { contentMd5 } from "./content-md5.ts";
 import type { S3Encryption } from "./encryption.ts";
 import { isNoSuchUpload, translateS3Error } from "./errors.ts";
 

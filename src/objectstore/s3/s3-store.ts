@@ -3,6 +3,7 @@ import { type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { failedCreate } from "../common/bucket-failure.ts";
 import { getByOpening, isWholeObject, toObjectStream, withoutPrefix } from "../common/bucket-reads.ts";
+import { contentMd5 } from "../common/content-md5.ts";
 import { type FileSlice, withFileBody } from "../common/file-body.ts";
 import {
   type ByteRange,
@@ -16,12 +17,12 @@ import {
   type ListRequest,
   type ObjectStream,
   type PutBody,
+  type RecoveryFeature,
 } from "../common/object-store.ts";
 import type { MultipartUploads, StoreDriver } from "../common/store-driver.ts";
 import { createS3Agents } from "./agents.ts";
 import { createS3Client, createS3Signer, refreshRefusedCredentials } from "./client.ts";
 import { S3Clock } from "./clock.ts";
-import { contentMd5 } from "./content-md5.ts";
 import { S3DirectAccess } from "./direct-access.ts";
 import { encryptionHeaders } from "./encryption.ts";
 import { isNoSuchKey, isOccupied, isRangeNotSatisfiable, s3BucketFailure, translateS3Error } from "./errors.ts";
@@ -48,7 +49,7 @@ export async function openS3Store(location: S3Location, deps: S3StoreDeps): Prom
   // The SDK warns about older versions of Node as a raw line on stderr; the version of Node that it needs is pinned with its own.
   process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] = "true";
   const [sdk, presigner] = await Promise.all([import("@aws-sdk/client-s3"), import("@aws-sdk/s3-request-presigner")]);
-  const client = createS3Client(sdk, location, { ...deps, agents: await createS3Agents(location.endpoint, process.env, deps.logger) });
+  const client = createS3Client(sdk, location, { ...deps, agents: await createS3Agents(location.endpoint, process.env, deps) });
   // A node can serve without a foreign bucket, so only requests to that one fail.
   if (!location.isForeign && (await client.config.region().catch(() => "")) === "") {
     throw new CodedError("bad_config", noRegion, { key: "object_storage.url" });
@@ -181,6 +182,20 @@ export class S3Store implements StoreDriver {
     } catch (error) {
       signal.throwIfAborted();
       throw translateS3Error(error, "sweep", "");
+    }
+  }
+
+  async probeRecovery(key: string, signal: AbortSignal): Promise<RecoveryFeature | undefined> {
+    await this.put(key, new Uint8Array(), signal);
+    try {
+      const { DeleteMarker, VersionId } = await this.#client.send(new this.#sdk.DeleteObjectCommand(this.#at(key)), {
+        abortSignal: signal,
+      });
+      // While versioning is suspended, the marker has the id "null", and replaces the object.
+      return DeleteMarker && VersionId !== "null" ? "versioning" : undefined;
+    } catch (error) {
+      signal.throwIfAborted();
+      throw translateS3Error(error, "delete", key);
     }
   }
 

@@ -66,6 +66,8 @@ export interface ClusteredRepositoriesOptions {
 }
 
 export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCaches">, SharedCatalogDeps, TaskDeps {
+  /** Why the store's signed URLs are off; "" if they are on. */
+  readonly signingProblem?: () => string;
   readonly storage: RepositoryStorage;
   readonly cache: RepositoryCache;
   readonly git: Git;
@@ -173,9 +175,13 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     const { state, message, lastError } = storage.health;
     const storeOk = state === "proven" && !lastError;
     const databaseProblem = catalog.health.ok ? (this.#deps.catalogConflict?.() ?? "") : nameKey(catalog.health.message);
+    const signingProblem = this.#deps.signingProblem?.();
     return [
       { name: "object_storage", ok: storeOk, message: storeOk ? "" : message || lastError || `the object store is ${state}` },
       { name: "database", ok: databaseProblem === "", message: databaseProblem },
+      ...(signingProblem
+        ? [{ name: "signed_urls", ok: true, note: true, message: `transfers go through the node: ${signingProblem}` }]
+        : []),
       ...this.#pushHooks.backlog.checks,
     ];
   }

@@ -18,9 +18,11 @@ import type { Config } from "../../config/index.ts";
 import { defaultLimits } from "../../git/index.ts";
 import { type LfsService, poolLfsStores } from "../../lfs/index.ts";
 import { Compactor, ReadMeter } from "../../maintenance/index.ts";
+import { SigningWatch } from "../../objectstore/index.ts";
 import { ClusteredHousekeeping, ClusteredRepositories, LinkedPacks, SharedFetches } from "../../repository/index.ts";
 import { ownersOf } from "../../routing/index.ts";
 import { openPublicObjects, type PublicObjects } from "../../storage/index.ts";
+import type { PeriodicTask } from "../../tasks/index.ts";
 import { dispose, disposeAsync } from "../close-stack.ts";
 import type { NodeParts } from "../node-parts.ts";
 import { openHooks, storedHooksDir } from "../open-hooks.ts";
@@ -43,6 +45,8 @@ export interface OpenedRepositories {
   readonly lfs: LfsService;
   /** Undefined if clients get all objects from the node. */
   readonly publicObjects: PublicObjects | undefined;
+  /** Undefined if the node signs no URLs of the store. */
+  readonly signingCheck: PeriodicTask | undefined;
   readonly revokedTokens: RevokedTokens;
   readonly takeover: Takeover;
   readonly compactor: Compactor;
@@ -83,7 +87,8 @@ export async function openRepositories(
   const fetches = new SharedFetches({ maxDiskBytes: config.cache.maxAnswerBytes }, { clock, logger, metrics, tasks, cache, git });
   closing.use("shared fetches", fetches, dispose);
   const { publicUrl, onOutage } = config.objectStorage;
-  const publicObjects = publicUrl === undefined ? undefined : openPublicObjects(publicUrl, { clock, random, store });
+  const signing = new SigningWatch({ hasPublicEndpoint: publicUrl !== undefined }, { clock, random, logger, tasks, store });
+  const publicObjects = publicUrl === undefined ? undefined : openPublicObjects(publicUrl, { clock, random, store: signing.store });
 
   const repositories = new ClusteredRepositories(
     { storageName, clusterId: originId, cacheDir, onOutage },
@@ -111,6 +116,7 @@ export async function openRepositories(
         isMine: (path) => rankOf(path) === 0,
         withoutRelay: () => nodesWithoutRelay(views.current),
       },
+      signingProblem: () => signing.problem,
       catalogConflict: () => databaseConflict(views.current),
       peers: () => copyHolders(views.current, storageName, credentials),
       purgeOtherCaches: (path, limited) => purgeOtherCaches(path, views.current, credentials, limited),
@@ -134,6 +140,11 @@ export async function openRepositories(
   const isAllowed = () => stored.fence.allowsMaintenance;
   const compactor = new Compactor({ maxRunning }, { clock, random, logger, metrics, tasks, housekeeping, rankOf, isBusy, isAllowed });
   closing.use("compaction", compactor, disposeAsync);
-  const lfs = openLfsService(config, poolLfsStores({ direct: config.lfs.signedUrls }, { clock, random, storage, store }), parts);
-  return { repositories, lfs, publicObjects, revokedTokens, takeover, compactor, meter };
+  const lfs = openLfsService(
+    config,
+    poolLfsStores({ direct: config.lfs.signedUrls }, { clock, random, storage, store: signing.store }),
+    parts,
+  );
+  const signingCheck = config.lfs.signedUrls || publicUrl !== undefined ? signing.task : undefined;
+  return { repositories, lfs, publicObjects, signingCheck, revokedTokens, takeover, compactor, meter };
 }

@@ -95,7 +95,7 @@ export async function runTasks(config: Config, parts: NodeParts, cluster: Cluste
     run([stored.cacheWatch.task, stored.storeWatch.task, ...storeMaintenanceTasks({ clock, random, logger, tasks, store, storage })]),
     run([stored.fence.task, gossip.moves.task, served.revokedTokens.task, hookOutbox, garbage.task, garbage.memberWatch]),
     run([database.openTask(databaseLocation, settings)]),
-    run([stored.accessCheck.task]),
+    run([stored.accessCheck.task, served.signingCheck]),
     withDatabase(),
   ]);
 }

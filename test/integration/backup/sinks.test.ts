@@ -11,7 +11,8 @@ import { ServerFixture } from "../../support/server/server-fixture.ts";
 
 test.each([
   ["", "not configured"],
-  ["gs://bucket", "neither a directory nor an s3:// URL"],
+  ["mem://bucket", "neither a directory nor an s3://, gs:// or azblob:// URL"],
+  ["azblob://box?storage_account=A", "backup.go_cloud_url names no storage account"],
   ["s3://bucket?ssetype=aws:kms", "unsupported parameter ssetype"],
 ])("a node starts with the backup URL %j, and says why it makes no backups", async (url, reason) => {
   await using dir = await tempDir();

@@ -8,9 +8,10 @@ import { digestOfObject, openObjectStore } from "../../../src/objectstore/index.
 import { noMetrics } from "../../../src/observability/index.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import { startInterceptingFront } from "../http/intercepting-front.ts";
+import { damageBody } from "./damaged-upload.ts";
 
 /**
- * Stores a file of 65 MiB through a proxy that cuts the connection of the second part, and checks the object. `address` is the loopback
+ * Stores a file of 65 MiB through a proxy that cuts the connection of the second part and damages the third, and checks the object. `address` is the loopback
  * server in `url`. Returns what `partOf` says about each request that carries a part.
  */
 export async function checkLargeUpload(
@@ -22,7 +23,9 @@ export async function checkLargeUpload(
   const parts: string[] = [];
   await using front = await startInterceptingFront(Number(port), (request) => {
     const part = partOf(request);
-    if (part === undefined || parts.push(part) !== 2) return false;
+    if (part === undefined) return false;
+    if (parts.push(part) === 3) damageBody(request);
+    if (parts.length !== 2) return false;
     request.socket.destroy();
     return true;
   });

@@ -25,3 +25,9 @@ test("one deleted file is counted in the singular", async () => {
   const deps = { connect: fakeConnect({ cluster: { purgeObjects } }) };
   expect((await runFakeCli(`${line} --yes`, { deps })).stdout).toContain("deleted 1 file;");
 });
+
+test("a purge says if the bucket keeps what it deleted", async () => {
+  const purgeObjects = async () => ({ deletedFiles: 1, notFound: [], holders: [], problems: [], keptBy: "soft delete" });
+  const deps = { connect: fakeConnect({ cluster: { purgeObjects } }) };
+  expect((await runFakeCli(`${line} --yes`, { deps })).stdout).toContain("stay recoverable, because the bucket has soft delete");
+});

@@ -166,10 +166,12 @@ describe("Google's credentials", () => {
   test("the metadata server's token authenticates, and IAM signs URLs without a private key", async () => {
     const seen: string[] = [];
     let maySign = true;
+    let lookups = 0;
     await using google = await listenHttp((request, response) => {
       const { url = "", headers } = request;
       response.setHeader("metadata-flavor", "Google").setHeader("content-type", "application/json");
       if (!url.startsWith("/computeMetadata/")) seen.push(`${url} ${headers.authorization}`);
+      if (url.endsWith("/email")) lookups++;
       if (url.includes("/token")) response.end(JSON.stringify({ access_token: "token", expires_in: 3600 }));
       else if (url.endsWith("/email")) response.end('"node@example.test"');
       else if (url.endsWith(":signBlob")) response.writeHead(maySign ? 200 : 403).end(JSON.stringify({ signedBlob: "q80=" }));
@@ -191,6 +193,7 @@ describe("Google's credentials", () => {
     expect(seen).toEqual(["/bucket/a Bearer token", "/iam/node@example.test:signBlob Bearer token"]);
     maySign = false;
     await expect(store.direct?.signDownload("a", 60_000)).rejects.toThrow("roles/iam.serviceAccountTokenCreator");
+    expect(lookups).toBe(1);
   });
 
   test("a missing credentials file is explained", async () => {

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { systemClock } from "../../../src/base/index.ts";
 import { bypassesProxy, proxyOf } from "../../../src/objectstore/common/store-proxy.ts";
 import { createS3Agents } from "../../../src/objectstore/s3/agents.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
@@ -38,7 +39,7 @@ test("a SOCKS proxy is refused, without its password", () => {
 test("the S3 client connects directly if the variable names a SOCKS proxy, as earlier releases did", async () => {
   const warnings: string[] = [];
   const logger = { ...silentLogger, warn: (message: string) => void warnings.push(message) };
-  const { httpsAgent } = await createS3Agents(undefined, { https_proxy: "socks5h://proxy" }, logger);
+  const { httpsAgent } = await createS3Agents(undefined, { https_proxy: "socks5h://proxy" }, { logger, clock: systemClock });
   expect(Object.hasOwn(httpsAgent, "addRequest")).toBe(false);
   expect(warnings).toEqual(["the S3 client ignores a proxy variable"]);
 });

@@ -3,12 +3,17 @@ import { once } from "node:events";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { type Clock, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { openObjectStore } from "../../../src/objectstore/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { createCertificate } from "../../support/network/certificates.ts";
 
 const deps = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics };
+
+/** Shortens the timeout of a connection. */
+const hurried: Clock = Object.assign(Object.create(systemClock), {
+  timer: (ms: number, fn: () => void) => systemClock.timer(ms === 10_000 ? 20 : ms, fn),
+});
 
 async function listen(server: Server) {
   await once(server.listen(0, "127.0.0.1"), "listening");
@@ -59,6 +64,14 @@ describe.each([
   ])("is refused if the TLS handshake fails because the server %s", async (_cause, makeServer) => {
     using server = await listen(makeServer());
     await isRefused("https", server.host);
+  });
+
+  test.each(["lookup", "handshake"])("is refused if the %s hangs", async (step) => {
+    using server = await listen(createServer((socket) => void socket.on("error", () => {}).resume()));
+    if (step === "lookup") vi.spyOn(dns, "lookup").mockImplementation((() => {}) as never);
+    const url = step === "lookup" ? urlOf("http", "localhost:9") : urlOf("https", server.host);
+    await using store = await openObjectStore(url, { ...deps, clock: hurried }, { maxAttempts: 1 });
+    await expect(store.createIfAbsent("a", Buffer.from("x"), neverAborted)).rejects.toMatchObject({ fields: { answer: "ETIMEDOUT" } });
   });
 
   test("is unknown if the connection ends after the request", async () => {

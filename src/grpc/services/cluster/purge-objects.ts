@@ -21,6 +21,7 @@ export function purgeObjects(deps: Pick<ServicesDeps, "repositories" | "storageN
       notFound: [...result.notFound],
       holders: [...result.holders],
       problems: [...result.problems],
+      ...(result.keptBy === undefined ? {} : { keptBy: result.keptBy }),
     };
   };
 }

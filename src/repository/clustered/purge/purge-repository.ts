@@ -1,4 +1,5 @@
-import { CodedError } from "../../../base/index.ts";
+import { CodedError, randomHex } from "../../../base/index.ts";
+import type { StoreDeps } from "../../../objectstore/index.ts";
 import { oidLength } from "../../../refs/index.ts";
 import { type HeldArtifact, parseArtifactName, type RepositoryStorage, type UsedPool } from "../../../storage/index.ts";
 import type { PurgeRequest, PurgeResult } from "../../generations.ts";
@@ -6,7 +7,7 @@ import { ClusteredVersion, type ClusteredVersionDeps } from "../read/clustered-v
 import { IndexSearch } from "./index-search.ts";
 import { type PurgeCacheDeps, purgeCache } from "./purge-cache.ts";
 
-export interface PurgeDeps extends ClusteredVersionDeps, Pick<PurgeCacheDeps, "hookCopies"> {
+export interface PurgeDeps extends ClusteredVersionDeps, Pick<PurgeCacheDeps, "hookCopies">, Pick<StoreDeps, "store" | "random"> {
   readonly storage: RepositoryStorage;
   /** Drops the objects of a repository that no ref reaches. */
   readonly prune: (relativePath: string, signal: AbortSignal) => Promise<void>;
@@ -40,7 +41,13 @@ export async function purgeRepository(path: string, request: PurgeRequest, deps:
     notFound: [...request.objects, ...request.lfsObjects].filter((oid) => !found.has(oid)),
     holders: [...new Set(purged.flatMap(({ holders }) => holders))].sort(),
     problems: [...purged.flatMap(({ problems }) => problems), ...ownProblems, ...((await deps.purgeOtherCaches?.(path, signal)) ?? [])],
+    keptBy: await recoveryFeatureOf(deps, signal),
   };
+}
+
+/** Best effort: the purge is done, whatever the bucket responds. */
+async function recoveryFeatureOf({ store, random }: PurgeDeps, signal: AbortSignal): Promise<string | undefined> {
+  return await store.probeRecovery?.(`probe/${randomHex(random, 16)}/deleted`, signal).catch(() => undefined);
 }
 
 /** Deleting the earlier generations would gain nothing while the newest one has the object. */

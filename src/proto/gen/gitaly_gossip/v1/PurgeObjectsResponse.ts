@@ -6,6 +6,8 @@ export interface PurgeObjectsResponse {
   'notFound'?: (string)[];
   'holders'?: (string)[];
   'problems'?: (string)[];
+  'keptBy'?: (string);
+  '_keptBy'?: "keptBy";
 }
 
 export interface PurgeObjectsResponse__Output {
@@ -13,4 +15,6 @@ export interface PurgeObjectsResponse__Output {
   'notFound': (string)[];
   'holders': (string)[];
   'problems': (string)[];
+  'keptBy'?: (string);
+  '_keptBy'?: "keptBy";
 }

@@ -1,9 +1,9 @@
 import { createHash, getFips } from "node:crypto";
-import { type FileSlice, withFileBody } from "../common/file-body.ts";
+import { type FileSlice, withFileBody } from "./file-body.ts";
 
 /**
- * The `Content-MD5` of an upload, without which a bucket with Object Lock retention refuses it. Unlike the newer checksum headers, all
- * stores accept it. Undefined in FIPS mode, which has no MD5. Errors: `internal` if the file cannot be read.
+ * The MD5 of an upload in Base64, with which the store detects damage on the way. Unlike the newer checksums, all stores accept it, and S3's
+ * Object Lock requires it. Undefined in FIPS mode, which has no MD5. Errors: `internal` if the file cannot be read.
  */
 export async function contentMd5(content: Uint8Array | FileSlice, signal: AbortSignal): Promise<string | undefined> {
   if (getFips() === 1) return undefined;
