@@ -18,7 +18,7 @@ import { projectFiles } from "./support/project/source-files.ts";
  */
 const alwaysWhole = ["unit", "compliance"];
 const soakOnly = ["soak", "bench"];
-const repeats = readFileSync(join(packageRoot, "test", "soak", "repeats.txt"), "utf8").match(/^test\/.*/gm) ?? [];
+const repeats: readonly string[] = readFileSync(join(packageRoot, "test", "soak", "repeats.txt"), "utf8").match(/^test\/.*/gm) ?? [];
 /** `npm run check` runs it. */
 const houseRules = "test/unit/tidy.test.ts";
 
