@@ -195,7 +195,8 @@ function addSet(body: SyntaxNode, findings: Findings): void {
   const name = String(body["name"] ?? "").toLowerCase();
   if (modeSetting.test(name) || body["kind"] === "VAR_RESET_ALL") findings.changesMode = true;
   if (name === "transaction") findings.modes = modesOf(body["args"]);
-  if (name === "transaction_read_only" && body["is_local"] && isOn(body["args"])) findings.modes = { readOnly: true, isolationLevel: undefined };
+  if (name === "transaction_read_only" && body["is_local"] && isOn(body["args"]))
+    findings.modes = { readOnly: true, isolationLevel: undefined };
   if (name.startsWith("transaction") && !name.includes("_")) {
     findings.controlsTransaction = true;
     findings.add("transaction", "SET TRANSACTION");

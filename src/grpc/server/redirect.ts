@@ -1,14 +1,14 @@
 import { grpcUrl, type Placement } from "../../base/index.ts";
 import type { Metrics } from "../../observability/index.ts";
 import {
-  headerNumber,
-  requestedPlacement,
   type Decision,
   decide,
+  headerNumber,
   type MemberInfo,
   type MemberView,
   type ReadSpread,
   type RoutingOptions,
+  requestedPlacement,
 } from "../../routing/index.ts";
 import { RedirectStatus } from "./errors.ts";
 import { metadataText, type Router, type ServerCall } from "./server-call.ts";

@@ -14,21 +14,15 @@ const pathParameterDocs: Readonly<Record<string, readonly [meaning: string, exam
 };
 
 /** The headers that every operation takes. */
-const routingParameters = {
-  GitalyZone: {
-    name: "Gitaly-Zone",
-    in: "header",
-    description: "The preferred zone for a read. A zone without nodes is ignored.",
-    schema: { type: "string" },
-  },
-  GitalyReplicas: {
+const routingParameters: readonly Json[] = [
+  { name: "Gitaly-Zone", in: "header", description: "The preferred zone for a read.", schema: { type: "string" } },
+  {
     name: "Gitaly-Replicas",
     in: "header",
-    description: "Overrides the repository's number of owners for this request.",
+    description: "Overrides the number of owners for this request.",
     schema: { type: "integer", minimum: 1, maximum: 9999 },
   },
-};
-const routingReferences = Object.keys(routingParameters).map((name) => ({ $ref: `#/components/parameters/${name}` }));
+];
 
 const errorSchema = z
   .object({
@@ -72,7 +66,7 @@ function describeOperations(): Json {
       paths[address] = { ...paths[address], [operation.method.toLowerCase()]: described };
     }
   }
-  return { paths, components: { schemas, parameters: routingParameters, securitySchemes: { password: { type: "http", scheme: "basic" } } } };
+  return { paths, components: { schemas, securitySchemes: { password: { type: "http", scheme: "basic" } } } };
 }
 
 function pathsOf({ pathTemplate, pathIsOptional }: Operation): readonly string[] {
@@ -92,7 +86,7 @@ function describe(operation: Operation, address: string, errorResponse: Json, co
     operationId: isShort ? `${id}OfRoot` : id,
     summary,
     ...(description !== undefined && { description }),
-    parameters: [...pathParameters(address), ...(query ? queryParameters(query) : []), ...routingReferences],
+    parameters: [...pathParameters(address), ...(query ? queryParameters(query) : []), ...routingParameters],
     ...(body && { requestBody: { required: true, content: jsonContent(body, components) } }),
     responses: { ...Object.fromEntries(responses), default: errorResponse },
   };

@@ -1,7 +1,12 @@
 import { once } from "node:events";
 import pg from "pg";
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { neverAborted } from "../../../src/base/index.ts";
+import type { ServerAddress } from "../../../src/db/hosts/connection-url.ts";
+import { defaultHostOptions } from "../../../src/db/hosts/host-options.ts";
+import { ServerProbe } from "../../../src/db/hosts/server-probe.ts";
 import { asPool, createLoadBalancer, type LoadBalancer } from "../../../src/db/index.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 import { until } from "../../support/base/until.ts";
 import { allUsable, patientDatabase } from "../../support/db/patient-database.ts";
 import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../../support/db/postgres-cluster.ts";
@@ -240,5 +245,26 @@ describe("a server's connection limit", () => {
     await Promise.all([burst(write), burst(() => limited.transaction(write))]);
     expect(await cluster.sql(cluster.primary, "SELECT FROM t WHERE id = 23")).toHaveLength(60);
     expect(limited.status.map(({ usable }) => usable)).toEqual([true, true]);
+  });
+
+  test("does not stop the checks, which replace their connection only once the server grants another", async () => {
+    await cluster.sql(cluster.primary, "CREATE ROLE one LOGIN CONNECTION LIMIT 1");
+    const clock = new SimClock();
+    const address = { name: "primary", url: cluster.primary.url.replace("//postgres@", "//one@") } as ServerAddress;
+    await using probe = new ServerProbe(address, { ...defaultHostOptions, ...patientDatabase, useNewLoadBalancerQuery: true }, { clock });
+    const backends = async () =>
+      (await cluster.sql(cluster.primary, "SELECT pid FROM pg_stat_activity WHERE usename = 'one'")).map(({ pid }) => pid);
+    const outliveConnection = async () => {
+      await clock.advance(61_000);
+      for (let i = 0; i < 2; i++) await probe.ask("role", 1000, neverAborted);
+    };
+    await probe.ask("role", 1000, neverAborted);
+    const [first] = await backends();
+    await outliveConnection();
+    expect(await backends()).toContain(first);
+    await cluster.sql(cluster.primary, "ALTER ROLE one CONNECTION LIMIT 5");
+    await outliveConnection();
+    await until("the first connection is closed", async () => !(await backends()).includes(first));
+    expect(await backends()).toHaveLength(1);
   });
 });
