@@ -59,7 +59,7 @@ test("listings and creates work while the external primary is down, and the cata
   await until("meanwhile.git is listed", async () => (await listed(reading)).includes("meanwhile.git"));
 
   await until("status is ok again", async () => (await check())?.ok === true);
-  await database.sql(database.replicas[0], "SELECT pg_promote()");
+  for (const replica of database.replicas) await database.sql(replica, "SELECT pg_promote()");
   await until("status names the replica", async () => /is a primary and configured as the replica/.test((await check())?.message ?? ""));
   expect(await check()).toMatchObject({ ok: false });
 });
