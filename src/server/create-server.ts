@@ -107,7 +107,8 @@ async function startOnce(config: Config, overrides: NodeOverrides): Promise<Runn
   checkStorages(config.storages);
   const [storage] = config.storages;
   const given = config.dataDir ?? (storage && dataDirInStorage(storage.path));
-  const lock = chooseDataDir({ given, joins: config.joinAddrs.length > 0, defaultDir: defaultDataDir(process.env) }, random);
+  const hasStoreUrl = config.objectStorage.url !== undefined;
+  const lock = chooseDataDir({ given, joinAddrs: config.joinAddrs, hasStoreUrl, defaultDir: defaultDataDir(process.env) }, random);
   const closing = new CloseStack(logger);
   // The timers of background work do not keep the process alive, and a shutdown waits for some of them after the listeners have closed.
   closing.use("keep-alive", new ProcessKeepAlive(), dispose).ref();

@@ -19,7 +19,7 @@ export class RecallClients implements Disposable {
     const open = () => peerClient(grpcPeerOf(member), this.#credentials);
     const send = async (client: GitalyClient) =>
       (await client.cluster.recallLease({ leaseId, relativePath: path, generation: n }, { signal })).confirmed;
-    const key = `${leaseId} ${member.grpcAddress}`;
+    const key = `${leaseId} ${member.grpcAddress} ${member.gossipAddress}`;
     const kept = this.#clients.get(key) ?? open();
     this.#clients.set(key, kept);
     try {

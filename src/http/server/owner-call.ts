@@ -2,6 +2,7 @@ import { type ClientRequest, Agent as HttpAgent, type IncomingMessage, request a
 import { Agent as HttpsAgent, request as requestHttps } from "node:https";
 import type { SecureContext } from "node:tls";
 import { type ClientTls, secureContextOf } from "../../network/index.ts";
+import type { MemberView } from "../../routing/index.ts";
 
 /** A request that an owner of the repository has accepted. */
 export interface OwnerCall {
@@ -22,6 +23,7 @@ const agentOptions = { keepAlive: true, maxFreeSockets: 64 };
 export class OwnerConnections implements Disposable {
   readonly #http = new HttpAgent(agentOptions);
   readonly #tls: () => ClientTls;
+  #members: MemberView["members"] = [];
   #https: { readonly secureContext: SecureContext; readonly agent: HttpsAgent } | undefined;
 
   /** Requests get new connections when `tls` returns other certificates. */
@@ -57,6 +59,16 @@ export class OwnerConnections implements Disposable {
     if (isAccepted) return { request, response };
     request.destroy();
     return undefined;
+  }
+
+  /** Closes the idle connections if a member has another address than at the last call: its host name may lead elsewhere by now. */
+  follow({ members }: MemberView): void {
+    if (members === this.#members) return;
+    const before = new Map(this.#members.map(({ name, gossipAddress }) => [name, gossipAddress]));
+    this.#members = members;
+    if (members.every(({ name, gossipAddress }) => (before.get(name) ?? gossipAddress) === gossipAddress)) return;
+    const idle = [this.#http, this.#https?.agent].flatMap((agent) => Object.values(agent?.freeSockets ?? {}).flat());
+    for (const socket of idle) socket?.destroy();
   }
 
   #agentForTls(): HttpsAgent {

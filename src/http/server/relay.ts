@@ -62,6 +62,7 @@ export class Relay implements Disposable {
   async forward(relayed: RelayedRequest, owners: readonly Owner[], exchange: Exchange): Promise<boolean> {
     using permit = this.#permits.tryAcquire();
     if (!permit) return false;
+    this.#connections.follow(this.#deps.view());
     for (const owner of owners) {
       const result = await this.#forwardTo(owner, relayed, exchange);
       this.#exchanges.metrics.relays.add(1, { result });

@@ -1,5 +1,7 @@
 import { join } from "node:path";
 import { CodedError, type Random } from "../../base/index.ts";
+import { hasClusterId } from "../../cluster/index.ts";
+import { type Config, isLoopback } from "../../config/index.ts";
 import { type DataDirLock, lockDataDir } from "./data-dir-lock.ts";
 
 const maxNodesPerHost = 1000;
@@ -12,20 +14,36 @@ export function dataDirInStorage(storagePath: string): string {
   return join(storagePath, "+gitaly", "node");
 }
 
+interface DataDirOptions extends Pick<Config, "joinAddrs"> {
+  readonly given: string | undefined;
+  readonly defaultDir: string;
+  /** Whether `object_storage.url` is set. */
+  readonly hasStoreUrl: boolean;
+}
+
 /**
  * Locks the given directory. Without one, a node that founds a cluster locks the default directory, and a node that joins locks the
- * first free one of `<default>-2`, `<default>-3` and so on. A joiner never takes the default directory itself, so the nodes of one host
- * may start in any order. Errors: `data_dir_in_use`.
+ * first free one of `<default>-2`, `<default>-3` and so on, so the nodes of one host may start in any order. The founder keeps its
+ * directory when it is given join addresses later. Errors: `data_dir_in_use`.
  */
-export function chooseDataDir(options: { given: string | undefined; joins: boolean; defaultDir: string }, random: Random): DataDirLock {
+export function chooseDataDir(options: DataDirOptions, random: Random): DataDirLock {
   if (options.given !== undefined) return lockDataDir(options.given, random);
-  if (!options.joins) return lockDataDir(options.defaultDir, random);
-  for (let i = 2; i <= maxNodesPerHost; i++) {
+  if (options.joinAddrs.length === 0) return lockDataDir(options.defaultDir, random);
+  for (let i = isFormerFounder(options) ? 1 : 2; i <= maxNodesPerHost; i++) {
     try {
-      return lockDataDir(`${options.defaultDir}-${i}`, random);
+      return lockDataDir(i === 1 ? options.defaultDir : `${options.defaultDir}-${i}`, random);
     } catch (error) {
       if (!CodedError.is(error, "data_dir_in_use")) throw error;
     }
   }
   throw new CodedError("data_dir_in_use", "too many nodes run on this host", { defaultDir: options.defaultDir });
+}
+
+/**
+ * Whether the host's only node so far has used the default directory, and this one joins other hosts. Without a store of its own
+ * configuration, a joiner would take the embedded store there for its cluster's.
+ */
+function isFormerFounder({ joinAddrs, hasStoreUrl, defaultDir }: DataDirOptions): boolean {
+  const joinsOtherHosts = !joinAddrs.some(({ host }) => isLoopback(host));
+  return joinsOtherHosts && hasStoreUrl && hasClusterId(defaultDir) && !hasClusterId(`${defaultDir}-2`);
 }

@@ -16,7 +16,7 @@ export interface RelayDeps {
   readonly tls?: (() => ClientTls) | undefined;
 }
 
-export type Peer = Pick<MemberInfo, "name" | "grpcAddress" | "grpcTls">;
+export type Peer = Pick<MemberInfo, "name" | "grpcAddress" | "grpcTls"> & Partial<Pick<MemberInfo, "gossipAddress">>;
 
 /** Flow-control window of one relayed call or sidechannel. */
 export const relayWindowBytes = 1024 * 1024;

@@ -19,7 +19,8 @@ export class SharedSessions implements Disposable {
 
   /** Errors: those of `dial`, the signal's reason. */
   async sessionFor(peer: Peer, signal: AbortSignal): Promise<ClientHttp2Session> {
-    const key = `${peer.grpcTls} ${peer.grpcAddress}`;
+    // If the gRPC address is a name, only the gossip address shows that the member has moved.
+    const key = `${peer.grpcTls} ${peer.grpcAddress} ${peer.gossipAddress}`;
     const opening = this.#current.get(key) ?? this.#connect(key, peer);
     this.#current.set(key, opening);
     const session = await abortable(opening, signal);

@@ -17,7 +17,11 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true }));
 
 const lock = (dir: string) => lockDataDir(dir, systemRandom);
-const choose = (joins: boolean, given?: string) => chooseDataDir({ given, joins, defaultDir: join(root, "gitaly") }, systemRandom);
+const chooseWith = (hosts: string[], hasStoreUrl: boolean, given?: string) => {
+  const joinAddrs = hosts.map((host) => ({ scheme: "grpc" as const, host, port: 8075, text: host }));
+  return chooseDataDir({ given, joinAddrs, hasStoreUrl, defaultDir: join(root, "gitaly") }, systemRandom);
+};
+const choose = (joins: boolean, given?: string) => chooseWith(joins ? ["127.0.0.1"] : [], false, given);
 
 test("the error for a directory in use has the holder's name and the command that joins it", () => {
   using held = lock(join(root, "d"));
@@ -103,6 +107,25 @@ test("a founder uses the default directory, and a joiner uses the first free one
   expect(again.dir).toBe(join(root, "gitaly-3"));
   expect(() => choose(false)).toThrowError(expect.objectContaining({ code: "data_dir_in_use" }));
   expect(() => choose(true, joiner.dir)).toThrowError(expect.objectContaining({ code: "data_dir_in_use" }));
+});
+
+test("a founder keeps its directory when it is given the addresses of other hosts, and no joiner takes it", () => {
+  const chosen = (host: string, hasStoreUrl = true) => {
+    using held = chooseWith([host], hasStoreUrl);
+    return held.dir.slice(root.length + 1);
+  };
+  const serve = (name: string) => writeFileSync(join(root, name, "cluster-id"), "0".repeat(32));
+  expect(chosen("gitaly-1.internal")).toBe("gitaly-2");
+  {
+    using _founder = choose(false);
+    serve("gitaly");
+    expect(chosen("gitaly-1.internal")).toBe("gitaly-2");
+  }
+  expect(chosen("gitaly-1.internal")).toBe("gitaly");
+  expect([chosen("localhost"), chosen("127.0.0.1"), chosen("gitaly-1.internal", false)]).toEqual(Array(3).fill("gitaly-2"));
+  // Earlier releases have moved such a node already.
+  serve("gitaly-2");
+  expect(chosen("gitaly-1.internal")).toBe("gitaly-2");
 });
 
 test("the default directory follows XDG_DATA_HOME", () => {
