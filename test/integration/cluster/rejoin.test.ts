@@ -119,5 +119,8 @@ test("status names a node of the same store in a separate ring", async () => {
   await b.server.drain();
 
   const twin = await ready("twin", { ...deadJoin, "node-name": "a" });
-  expect(await membership(twin)).toMatchObject({ ok: false, message: expect.stringContaining(`${split}: another live node uses this name`) });
+  expect(await membership(twin)).toMatchObject({
+    ok: false,
+    message: expect.stringContaining(`${split}: another live node uses this name`),
+  });
 });
