@@ -5,9 +5,7 @@ import { type AddrOptions, withClient } from "../with-client.ts";
 
 /** Prints the state of the queried node; 1 when one of its checks fails. */
 export async function runStatus(options: AddrOptions, context: CliContext): Promise<number> {
-  const status = await withClient(options, context, (client, signal) =>
-    client.cluster.status({ compareSettings: true, refresh: true }, { signal }),
-  );
+  const status = await withClient(options, context, (client, signal) => client.cluster.status({ refresh: true }, { signal }));
   const formatted = {
     node: status.node,
     cluster_id: status.clusterId,

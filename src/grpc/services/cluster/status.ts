@@ -2,12 +2,12 @@ import type { CallContext, RequestOf, ResponseOf } from "../../server/index.ts";
 import type { NodeCheck, ServicesDeps } from "../services-deps.ts";
 import { drainMessage } from "./drain-message.ts";
 
-/** Status: this node's state. Unless the caller asks for a refresh or a comparison of settings, the call responds from memory and probes nothing. */
+/** Status: this node's state. Unless the caller asks for a refresh, the call responds from memory and probes nothing. */
 export function status(deps: Pick<ServicesDeps, "node" | "view" | "database" | "clock" | "standalone" | "settings">) {
   return async (request?: RequestOf<"Status">, call?: Pick<CallContext, "signal">): Promise<ResponseOf<"Status">> => {
-    const compared = request?.compareSettings && call ? await deps.settings.compare(call.signal) : [];
     const { node } = deps;
-    if (request?.refresh && call) await node.refreshChecks?.(call.signal);
+    const [compared = []] =
+      request?.refresh && call ? await Promise.all([deps.settings.compare(call.signal), node.refreshChecks?.(call.signal)]) : [];
     const { members, ring } = deps.view();
     const { state, checks } = node.state();
     const locations = node.locations();

@@ -2,15 +2,11 @@
 
 
 export interface StatusRequest {
-  'compareSettings'?: (boolean);
   'refresh'?: (boolean);
-  '_compareSettings'?: "compareSettings";
   '_refresh'?: "refresh";
 }
 
 export interface StatusRequest__Output {
-  'compareSettings'?: (boolean);
   'refresh'?: (boolean);
-  '_compareSettings'?: "compareSettings";
   '_refresh'?: "refresh";
 }

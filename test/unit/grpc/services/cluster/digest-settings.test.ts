@@ -11,5 +11,5 @@ test("a node gives its digests, and compares them only for a Status call that as
   const call = { signal: neverAborted };
   expect(await digestSettings(deps)({}, call)).toBe(digests);
   expect((await status(deps)({}, call)).checks).not.toContainEqual(check);
-  expect((await status(deps)({ compareSettings: true }, call)).checks).toContainEqual(check);
+  expect((await status(deps)({ refresh: true }, call)).checks).toContainEqual(check);
 });
