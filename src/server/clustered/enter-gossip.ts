@@ -213,8 +213,11 @@ function watchAddress(enter: EnterGossip, { boundHost, resolved }: OpenedGossip,
     ...(https ? { https_addr: https.host } : { http_addr: http.host }),
     "cluster.gossip_addr": boundHost,
   };
-  const deps = { ...parts, host: advertisement.host, own, isVerified: () => inbound.isVerified, resolve: calls.resolve };
-  return new AddressWatch({ advertiseHost: config.advertiseHost, resolved, bound }, deps);
+  const { clock, random, logger, tasks, status } = parts;
+  return new AddressWatch(
+    { advertiseHost: config.advertiseHost, resolved, bound },
+    { clock, random, logger, tasks, status, host: advertisement.host, own, isVerified: () => inbound.isVerified, resolve: calls.resolve },
+  );
 }
 
 /** Passes if the store or the member fails. Errors: `cluster_mismatch`. */
