@@ -1,9 +1,11 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { SimClock } from "../../support/base/sim-clock.ts";
+import { until } from "../../support/base/until.ts";
 import { git } from "../../support/git/stock-git.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 import { whileTimePasses } from "../../support/server/step-node.ts";
@@ -60,11 +62,16 @@ test("the second owner follows pushes and a repack, so that it downloads nothing
   await client.repository.optimizeRepository({ repository, strategy: "STRATEGY_EAGER" });
   await followed(1);
 
-  await whileTimePasses([clock], first.server.destroy());
   const before = await downloadedBytes(second);
   expect(before).toBeGreaterThan(0);
+  expect(await downloadedBytes(bystander)).toBe(0);
+  await whileTimePasses([clock], first.server.destroy());
   await using survivor = clientOf(second);
   const { commit } = await whileTimePasses([clock], survivor.commit.findCommit({ repository, revision: Buffer.from("main") }));
   expect(commit?.id).toBe((await git("-C", work, "rev-parse", "main")).trim());
-  expect([await downloadedBytes(second), await downloadedBytes(bystander)]).toEqual([before, 0]);
+  // The third node moves up, and prefetches without a request.
+  const files = await cachedFiles(second);
+  const hasPrefetched = async () => (await downloadedBytes(bystander)) > 0 && isDeepStrictEqual(await cachedFiles(bystander), files);
+  await whileTimePasses([clock], until("the new second owner has the repository", hasPrefetched));
+  expect(await downloadedBytes(second)).toBe(before);
 });
