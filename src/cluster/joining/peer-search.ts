@@ -26,7 +26,7 @@ type Finding =
   /** A node of another cluster, or of a copy of the store. */
   | { readonly kind: "stranger" }
   /** A node of this cluster that is no member: because a join failed, or because neither node is meant to have peers. */
-  | { readonly kind: "split" | "solo"; readonly message: string };
+  | { readonly kind: "split" | "solo"; readonly message: string; readonly cause?: string };
 
 /** An address at which no member is. */
 interface Missing {
@@ -61,14 +61,15 @@ export class PeerSearch {
     this.task = new PeriodicTask({ name: "peer_search", intervalMs, firstDelayMs: 0, work: (signal) => this.#round(signal) }, deps);
   }
 
-  /** The nodes of this cluster that run and could not be joined. */
-  get problems(): readonly string[] {
-    return this.#messages("split");
+  /** The nodes of this cluster that run and could not be joined, unless one of the `reported` problems gives the same cause. */
+  problemsBesides(reported: readonly string[]): readonly string[] {
+    const isReported = (cause: string | undefined) => cause !== undefined && reported.some((problem) => problem.includes(cause));
+    return messagesOf(this.#found("split").filter((finding) => !("cause" in finding && isReported(finding.cause))));
   }
 
   /** The nodes that serve this store separately, like this one without a join address. */
   get notes(): readonly string[] {
-    return this.#messages("solo");
+    return messagesOf(this.#found("solo"));
   }
 
   /** Waits a few seconds for the nodes that were found while they were starting, so that nodes that start together are ready as one ring. */
@@ -84,10 +85,6 @@ export class PeerSearch {
   #found(kind: Finding["kind"]): readonly Finding[] {
     const live = this.#deps.liveAddresses();
     return [...this.#missing].flatMap(([address, { finding }]) => (finding.kind === kind && !live.includes(address) ? [finding] : []));
-  }
-
-  #messages(kind: Finding["kind"]): readonly string[] {
-    return [...new Set(this.#found(kind).flatMap((finding) => ("message" in finding ? [finding.message] : [])))].sort();
   }
 
   async #round(signal: AbortSignal): Promise<void> {
@@ -153,12 +150,17 @@ export class PeerSearch {
     try {
       if (!(await join(response, deadline.signal))) return { kind: "split", message: split };
     } catch (error) {
-      return { kind: "split", message: `${split}: ${error instanceof Error ? error.message : String(error)}` };
+      const cause = error instanceof Error ? error.message : String(error);
+      return { kind: "split", message: `${split}: ${cause}`, cause };
     }
     logger.info("joined a node that was missing from the cluster", { member: response.node });
     inherit(response);
     return { kind: "nothing" };
   }
+}
+
+function messagesOf(findings: readonly Finding[]): readonly string[] {
+  return [...new Set(findings.flatMap((finding) => ("message" in finding ? [finding.message] : [])))].sort();
 }
 
 function findingOf(error: unknown, isSolo: boolean): Finding {

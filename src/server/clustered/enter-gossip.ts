@@ -153,7 +153,7 @@ export async function startGossip(enter: EnterGossip, signal: AbortSignal): Prom
       if (status.state === "draining") return [];
       // Every failed path follows from that, and their remedies would mislead.
       if (status.addressError !== "") return [status.addressError];
-      return [...search.problems, ...loop.problems, ...monitor.problems, ...ringConflicts(views.current)];
+      return [...loop.problems, ...search.problemsBesides(loop.problems), ...monitor.problems, ...ringConflicts(views.current)];
     },
     notes: () => [
       ...search.notes,

@@ -137,9 +137,9 @@ describe.skipIf(skip).concurrent("nodes advertise addresses that their peers rea
     await cluster.serve(cluster.host(1), open8075, { ...noFile, ...stores });
     const cause = "other hosts cannot reach this node at 127.0.0.1, where it gossips: nodes listen on loopback by default";
     await expect.poll(() => waiting.output, inTime).toContain(`WARNING: cannot join http://gitaly-1.internal: ${cause}`);
-    expect((await cluster.gitaly(cluster.host(2), "status", noFile)).output).toContain(
-      `FAIL  membership: cannot join http://gitaly-1.internal: ${cause}`,
-    );
+    const { output } = await cluster.gitaly(cluster.host(2), "status", noFile);
+    expect(output).toContain(`FAIL  membership: cannot join http://gitaly-1.internal: ${cause}`);
+    expect(output).not.toContain("separate ring");
     expect((await cluster.gitaly(cluster.host(1), "members", noFile)).output).not.toContain("gitaly-2");
   });
 
