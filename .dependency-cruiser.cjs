@@ -24,7 +24,7 @@ const allowed = {
   catalog: [...common, "db"],
   "http/ui": [...common, "operations/read", "git", "policy/admission", "refs", "repository", "http/site"],
   "http/api": [...common, "operations/read", "operations/write", "git", "policy/admission", "refs", "repository", "http/site"],
-  cli: [...common, "operations/read", "policy/auth", "client", "proto", "refs"],
+  cli: [...common, "operations/read", "policy/auth", "client", "network", "proto", "refs"],
   cache: [...common, "git", "refs", "objectstore", "storage"],
   "grpc/server": [...common, "policy/auth", "policy/limits", "network", "policy/admission", "routing", "proto"],
   hooks: [...common, "policy/auth", "git", "refs"],

@@ -121,10 +121,11 @@ export class ClientBackend {
 
   /**
    * Takes the connection for a text that begins a transaction or needs a connection of its own, without running it. A
-   * read-only transaction, or a single read, gets a replica if one serves it, unless `onPrimary` is set. Release the connection
-   * once.
+   * read-only transaction, or a single read, gets a replica if one serves it, unless `onPrimary` is set; `true` stands for
+   * that option. Release the connection once.
    */
-  async hold(analysis: Analysis, text: string, options: HoldOptions = {}): Promise<HeldConnection> {
+  async hold(analysis: Analysis, text: string, wanted: HoldOptions | boolean = {}): Promise<HeldConnection> {
+    const options = typeof wanted === "boolean" ? { onPrimary: wanted } : wanted;
     const { calls, classifier, clock, frames, router, signal } = this.#deps;
     const frame = this.#frameFor(options);
     const declared = analysis.begins ?? { readOnly: analysis.kind === "read" && analysis.pinnedBy === undefined };

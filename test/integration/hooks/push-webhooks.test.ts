@@ -183,7 +183,7 @@ test("a push that cannot be noted for a webhook, on a full disk for example, mov
   expect(await refsOf(s.name)).toEqual({});
 });
 
-test("a push whose repository is damaged does not keep a webhook from hearing of others", async () => {
+test("scripts that cannot be listed keep a webhook from hearing neither of that repository's pushes nor of others", async () => {
   answer = ({ moment }, response) => (moment === "post-receive" ? response.writeHead(503).end() : say(response, {}));
   await using damaged = await scene();
   await using sound = await scene();
@@ -201,7 +201,7 @@ test("a push whose repository is damaged does not keep a webhook from hearing of
   answer = (_call, response) => say(response, {});
   node = await start();
   await node.tasks.idle();
-  expect(calls.map(({ body }) => body["repository"])).toEqual([sound.path]);
+  expect(calls.map(({ body }) => body["repository"]).sort()).toEqual([...Array(6).fill(damaged.path), sound.path].sort());
 });
 
 test("a push that names a symbolic ref and its target shows each once, and the target's rejection stops both", async () => {

@@ -27,8 +27,15 @@ test("the periodic tasks of a node in a cluster run by themselves", async () => 
   const clock = new WholeMsClock();
   const env = { GITALY_DATABASE_URL: database.primary.url, GITALY_STORAGE_GC_INTERVAL: "1m" };
   const node = await nodes.start("a", {}, { clock, env });
-  // These wait for an event, are done after the start, or run once a day.
-  expect(await notRunWithin(90_000, node, clock)).toEqual(["cache_oversize", "database_start", "stale_uploads", "store_access_check"]);
+  // These wait for an event, are done after the start, or run once an hour or a day.
+  expect(await notRunWithin(90_000, node, clock)).toEqual([
+    "address_record",
+    "cache_oversize",
+    "database_start",
+    "gained_repositories",
+    "stale_uploads",
+    "store_access_check",
+  ]);
 });
 
 test("the periodic tasks of a standalone node run by themselves", async () => {

@@ -9,7 +9,7 @@ export interface Health {
 const listFormat = new Intl.ListFormat("en");
 const goneStates: readonly string[] = ["failed", "left"];
 
-/** The headline of the page: a fault of the ring, and the failing checks. */
+/** The headline of the page: the failing checks, and the state of the ring. */
 export function clusterHealth(snapshot: Pick<ClusterSnapshot, "self" | "nodes" | "clusterId">): Health {
   const standalone = {
     isGood: true,
@@ -20,7 +20,7 @@ export function clusterHealth(snapshot: Pick<ClusterSnapshot, "self" | "nodes" |
   if (failing.length === 0) return ring;
   const names = listFormat.format(failing.map(({ name }) => name.replaceAll("_", " ")));
   const text = `${failing.length === 1 ? "A check fails" : "Checks fail"}: ${names}.`;
-  return { isGood: false, text: ring.isGood ? text : `${ring.text} ${text}` };
+  return { isGood: false, text: `${text} ${ring.text}` };
 }
 
 /** Whether all nodes see the same ring, as far as this node knows. */

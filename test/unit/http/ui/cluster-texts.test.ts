@@ -90,7 +90,7 @@ test("the headline names failing checks, in a cluster and outside of one, and ig
     return clusterHealth({ self: "a", clusterId, nodes: [clusterNode("a", { report })] });
   };
   for (const clusterId of ["c1", ""]) {
-    expect(health(clusterId, false)).toEqual({ isGood: false, text: "A check fails: object storage." });
+    expect(health(clusterId, false)).toEqual({ isGood: false, text: `A check fails: object storage. ${health(clusterId, true).text}` });
     expect(health(clusterId, true).isGood).toBe(true);
   }
 });
