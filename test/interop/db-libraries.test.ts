@@ -113,7 +113,7 @@ describe.skipIf(missing !== undefined)("on the load balancer's pool", () => {
     const [primary, standby] = [cluster.primary.port, replica.port];
     expect(await transactions(asPool(lb, { readYourWrites: false }), lb, url(cluster.primary))).toEqual({
       declaredLater: standby,
-      inBlock: standby,
+      inBlock: primary,
       inFallback: standby,
       refusingWrites: standby,
       serializable: primary,

@@ -74,7 +74,9 @@ export class ClientBackend {
   get preferredRole(): "primary" | "replica" | undefined {
     const frame = this.#deps.frames.current;
     if (frame.reads === "primary") return "primary";
-    return frame.reads === "replicas" || Frames.ambiguousToReplica(frame) ? "replica" : undefined;
+    // In a block that allows writes, a transaction may write what it has read, which a lagging replica would make stale.
+    const onlyReads = frame.reads === "replicas" && frame.onWrite === "throw";
+    return onlyReads || Frames.ambiguousToReplica(frame) ? "replica" : undefined;
   }
 
   /** Numbers of connections to all servers, and of callers that wait for one. */

@@ -187,22 +187,29 @@ describe("a transaction whose BEGIN names no access mode", () => {
     expect(await run("START TRANSACTION", ...texts, "ROLLBACK")).toEqual(expected);
   });
 
-  test.each(["useReplicasForReadQueries", "fallbackToReplicasForAmbiguousQueries"] as const)(
-    "reads from a replica in %s, until it writes",
-    async (block) => {
-      const id = block.length;
-      const inBlock = (...texts: string[]) => lb[block](() => run(...texts));
-      expect(await inBlock("BEGIN", level("REPEATABLE READ"), where, "COMMIT")).toEqual(["primary"]);
-      expect(await inBlock("BEGIN READ WRITE", where, "COMMIT")).toEqual(["primary"]);
-      await cluster.caughtUp();
-      await until("reads use the replica", async () => (await portOf(pool)) === replica.port);
-      await replayPaused(cluster, [replica], async () => {
-        const steps = ["SET LOCAL work_mem = '5MB'", where, "SAVEPOINT a", insert(id), "ROLLBACK TO a", insert(id), "SHOW work_mem", where];
-        expect(await inBlock("BEGIN", ...steps, "COMMIT")).toEqual(["replica", "5MB", "primary"]);
-        expect(await inBlock("BEGIN", count(id), where, "COMMIT")).toEqual([1, "primary"]);
-      });
-    },
-  );
+  test("reads from a replica in fallbackToReplicasForAmbiguousQueries, until it writes", async () => {
+    const inBlock = (...texts: string[]) => lb.fallbackToReplicasForAmbiguousQueries(() => run(...texts));
+    expect(await inBlock("BEGIN", level("REPEATABLE READ"), where, "COMMIT")).toEqual(["primary"]);
+    expect(await inBlock("BEGIN READ WRITE", where, "COMMIT")).toEqual(["primary"]);
+    await cluster.caughtUp();
+    await until("reads use the replica", async () => (await portOf(pool)) === replica.port);
+    await replayPaused(cluster, [replica], async () => {
+      const steps = ["SET LOCAL work_mem = '5MB'", where, "SAVEPOINT a", insert(24), "ROLLBACK TO a", insert(24), "SHOW work_mem", where];
+      expect(await inBlock("BEGIN", ...steps, "COMMIT")).toEqual(["replica", "5MB", "primary"]);
+      expect(await inBlock("BEGIN", count(24), where, "COMMIT")).toEqual([1, "primary"]);
+    });
+  });
+
+  test("sees what other processes have written in a useReplicasForReadQueries that allows writes", async () => {
+    await cluster.caughtUp();
+    await until("reads use the replica", async () => (await portOf(pool)) === replica.port);
+    await replayPaused(cluster, [replica], async () => {
+      await cluster.sql(cluster.primary, insert(25));
+      const inBlock = (...texts: string[]) => lb.useReplicasForReadQueries(() => run(...texts));
+      expect(await inBlock("BEGIN", count(25), where, "COMMIT")).toEqual([1, "primary"]);
+      expect(await inBlock("BEGIN", readOnly, count(25), where, "COMMIT")).toEqual([0, "replica"]);
+    });
+  });
 
   test("is read-only in a block that refuses writes, on any server", async () => {
     const steps = [

@@ -56,7 +56,7 @@ export async function transactions(pool, lb, url) {
     inFallback: await lb.fallbackToReplicasForAmbiguousQueries(reading()),
     refusingWrites: await lb.useReplicasForReadQueries({ onWrite: "throw" }, reading("REPEATABLE READ")),
     serializable: await lb.useReplicasForReadQueries({ onWrite: "throw" }, reading("SERIALIZABLE")),
-    thenWriting: await lb.useReplicasForReadQueries(() =>
+    thenWriting: await lb.fallbackToReplicasForAmbiguousQueries(() =>
       sequelize.transaction(async (transaction) => {
         const before = await port(transaction);
         await sequelize.query("INSERT INTO visits (n) VALUES (1)", { transaction });
