@@ -61,6 +61,7 @@ export {
   checkNotMovedFrom,
   followMove,
   hasClusterId,
+  hasServedExternalStore,
   memoryOf,
   recordClusterId,
 } from "./state/cluster-id-file.ts";

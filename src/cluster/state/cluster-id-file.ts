@@ -67,6 +67,12 @@ export function hasClusterId(dataDir: string): boolean {
   return readFileIfExists(join(dataDir, "cluster-id")) !== undefined;
 }
 
+/** Whether the store that a node with this data directory has served last is not the embedded one in that directory. */
+export function hasServedExternalStore(dataDir: string): boolean {
+  const clusterId = readFileIfExists(join(dataDir, "cluster-id"))?.trim();
+  return clusterId !== undefined && !belongsToCluster(join(dataDir, "objects"), clusterId);
+}
+
 /** Whether `directory` exists on this host, is accessible to this user, and holds this cluster's id. */
 export function belongsToCluster(directory: string, clusterId: string): boolean {
   try {

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { CodedError, type Random } from "../../base/index.ts";
-import { hasClusterId } from "../../cluster/index.ts";
+import { hasClusterId, hasServedExternalStore } from "../../cluster/index.ts";
 import { type Config, isLoopback } from "../../config/index.ts";
 import { type DataDirLock, lockDataDir } from "./data-dir-lock.ts";
 
@@ -40,10 +40,10 @@ export function chooseDataDir(options: DataDirOptions, random: Random): DataDirL
 }
 
 /**
- * Whether the host's only node so far has used the default directory, and this one joins other hosts. Without a store of its own
- * configuration, a joiner would take the embedded store there for its cluster's.
+ * Whether the host's only node so far has used the default directory, and this one joins other hosts. A directory that has served its
+ * embedded store is another cluster's, such as a first trial's. Without a store URL, a joiner would take any embedded store for its own.
  */
 function isFormerFounder({ joinAddrs, hasStoreUrl, defaultDir }: DataDirOptions): boolean {
   const joinsOtherHosts = !joinAddrs.some(({ host }) => isLoopback(host));
-  return joinsOtherHosts && hasStoreUrl && hasClusterId(defaultDir) && !hasClusterId(`${defaultDir}-2`);
+  return joinsOtherHosts && hasStoreUrl && hasServedExternalStore(defaultDir) && !hasClusterId(`${defaultDir}-2`);
 }

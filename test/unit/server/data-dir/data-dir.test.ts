@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -123,6 +123,12 @@ test("a founder keeps its directory when it is given the addresses of other host
   }
   expect(chosen("gitaly-1.internal")).toBe("gitaly");
   expect([chosen("localhost"), chosen("127.0.0.1"), chosen("gitaly-1.internal", false)]).toEqual(Array(3).fill("gitaly-2"));
+  // A trial with the embedded store was another cluster.
+  mkdirSync(join(root, "gitaly", "objects"));
+  serve("gitaly/objects");
+  expect(chosen("gitaly-1.internal")).toBe("gitaly-2");
+  writeFileSync(join(root, "gitaly", "cluster-id"), "1".repeat(32));
+  expect(chosen("gitaly-1.internal")).toBe("gitaly");
   // Earlier releases have moved such a node already.
   serve("gitaly-2");
   expect(chosen("gitaly-1.internal")).toBe("gitaly-2");
