@@ -2,7 +2,7 @@
 // least one learns the other's current address, and nobody has to poll. No copy of the store includes `probe/`.
 import { isIP } from "node:net";
 import { CodedError, hostPort, startDeadline } from "../../base/index.ts";
-import type { ListedObject, ObjectStore } from "../../objectstore/index.ts";
+import { type ListedObject, listPages, type ObjectStore } from "../../objectstore/index.ts";
 import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import { parsePeerAddress } from "../peer-client.ts";
 
@@ -28,6 +28,7 @@ const refreshIntervalMs = 3_600_000;
 const expiryMs = 24 * 3_600_000;
 const refreshTimeoutMs = 5000;
 const removeTimeoutMs = 1000;
+const maxListed = 10_000;
 const maxDeletes = 16;
 
 /** The addresses that the nodes of a store have recorded in it. */
@@ -67,7 +68,7 @@ export class AddressRecords {
     const own = this.#deps.own();
     const ownKey = keyOf(own);
     if (isWritable()) await this.#write(ownKey, deadline.signal);
-    const { objects } = await store.list({ prefix }, deadline.signal);
+    const objects = await this.#list(deadline.signal);
     // Ages are measured on the store's clock.
     const nowMs = objects.find(({ key }) => key === ownKey)?.lastModifiedMs ?? Number.NEGATIVE_INFINITY;
     const isObsolete = ({ key, lastModifiedMs }: ListedObject) =>
@@ -77,6 +78,15 @@ export class AddressRecords {
     onListed();
     const remove = ({ key }: ListedObject) => store.delete(key, deadline.signal);
     if (isWritable()) await Promise.allSettled(others.filter(isObsolete).slice(0, maxDeletes).map(remove));
+  }
+
+  async #list(signal: AbortSignal): Promise<readonly ListedObject[]> {
+    const listed: ListedObject[] = [];
+    for await (const { objects } of listPages(this.#deps.store, { prefix }, signal)) {
+      listed.push(...objects);
+      if (listed.length >= maxListed) break;
+    }
+    return listed;
   }
 
   async #write(key: string, signal: AbortSignal): Promise<void> {

@@ -7,6 +7,7 @@ import type { JoinLoopDeps } from "./join-loop.ts";
 import { gossipTarget, type PeerResponse, type QueryPeersDeps, queryPeer } from "./query-peers.ts";
 
 export interface PeerSearchDeps extends QueryPeersDeps, TaskDeps, Pick<JoinLoopDeps, "clusterId" | "isMember" | "join" | "inherit"> {
+  readonly storageName: string;
   readonly own: () => AddressRecord;
   /** The gossip addresses of earlier members. */
   readonly remembered: () => readonly string[];
@@ -25,8 +26,8 @@ type Finding =
   | { readonly kind: "nothing" | "starting" }
   /** A node of another cluster, or of a copy of the store. */
   | { readonly kind: "stranger" }
-  /** A node of this cluster that is no member: because a join failed, or because neither node is meant to have peers. */
-  | { readonly kind: "split" | "solo"; readonly message: string; readonly cause?: string };
+  /** A node of this cluster that is no member: because a join failed, or because the two are not configured as peers. */
+  | { readonly kind: "split" | "independent"; readonly message: string; readonly cause?: string };
 
 /** An address at which no member is. */
 interface Missing {
@@ -67,9 +68,9 @@ export class PeerSearch {
     return messagesOf(this.#found("split").filter((finding) => !("cause" in finding && isReported(finding.cause))));
   }
 
-  /** The nodes that serve this store separately, like this one without a join address. */
+  /** The nodes that serve this store separately: under another storage name, or like this one without a join address. */
   get notes(): readonly string[] {
-    return messagesOf(this.#found("solo"));
+    return messagesOf(this.#found("independent"));
   }
 
   /** Waits a few seconds for the nodes that were found while they were starting, so that nodes that start together are ready as one ring. */
@@ -140,13 +141,14 @@ export class PeerSearch {
 
   /** Errors: those of `sharesStore`. */
   async #join(response: PeerResponse, isSolo: boolean, signal: AbortSignal): Promise<Finding> {
-    const { clock, logger, clusterId, isMember, sharesStore, isLeaving, join, inherit } = this.#deps;
+    const { clock, logger, clusterId, storageName, isMember, sharesStore, isLeaving, join, inherit } = this.#deps;
     if (response.clusterId !== clusterId) return { kind: "stranger" };
     if (isMember(response)) return { kind: "nothing" };
     using deadline = startDeadline(clock, joinTimeoutMs, signal);
     if (!(await sharesStore(response, deadline.signal)) || isLeaving()) return { kind: "nothing" };
     const split = `${response.node} at ${response.endpoints.gossipAddress} serves this cluster's store in a separate ring`;
-    if (isSolo) return { kind: "solo", message: `${split}; give one of the nodes a join address` };
+    if (response.storageName !== storageName) return { kind: "independent", message: `${split}, with another cluster.storage_name` };
+    if (isSolo) return { kind: "independent", message: `${split}; give one of the nodes a join address` };
     try {
       if (!(await join(response, deadline.signal))) return { kind: "split", message: split };
     } catch (error) {

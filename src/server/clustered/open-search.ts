@@ -43,6 +43,7 @@ export function openSearch(config: Config, parts: NodeParts, deps: OpenSearchDep
     ...calls,
     tasks,
     clusterId,
+    storageName: config.cluster.storageName,
     own,
     remembered,
     recorded: () => records.others,

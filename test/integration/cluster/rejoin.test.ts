@@ -16,9 +16,9 @@ beforeEach(async () => {
   return () => nodes[Symbol.asyncDispose]();
 });
 
-async function ready(name: string, flags = {}, store = "store"): Promise<ServerNode> {
+async function ready(name: string, flags = {}, store = "store", env = {}): Promise<ServerNode> {
   const url = pathToFileURL(join(nodes.root, store)).href;
-  const node = await nodes.start(name, { "object-storage": url, "node-name": name, ...flags });
+  const node = await nodes.start(name, { "object-storage": url, "node-name": name, ...flags }, { env });
   await node.server.whenReady(neverAborted);
   return node;
 }
@@ -123,4 +123,15 @@ test("status names a node of the same store in a separate ring", async () => {
     ok: false,
     message: expect.stringContaining(`${split}: another live node uses this name`),
   });
+});
+
+test("a node with another label or storage name stays apart from the cluster of its store", async () => {
+  const a = await ready("a", deadJoin);
+  const before = await membership(a);
+  const labelled = await ready("labelled", {}, "store", { GITALY_CLUSTER_LABEL: "other" });
+  const named = await ready("named", {}, "store", { GITALY_CLUSTER_STORAGE_NAME: "other" });
+  expect(await Promise.all([a, labelled, named].map(liveMembers))).toEqual([["a"], ["labelled"], ["named"]]);
+  expect(await membership(a)).toEqual(before);
+  expect(await membership(labelled)).toMatchObject({ ok: true, message: "" });
+  expect(await membership(named)).toMatchObject({ ok: true, note: true, message: expect.stringContaining("another cluster.storage_name") });
 });

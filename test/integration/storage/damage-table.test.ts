@@ -72,6 +72,7 @@ const otherKinds: readonly KeyKind[] = [
   "lease flag",
   "change mark",
   "checkpoint",
+  "address record",
 ];
 
 let scene: DamageScene;

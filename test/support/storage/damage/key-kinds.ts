@@ -35,6 +35,7 @@ export const keyKinds = {
   "lease flag": /^leases\//,
   "change mark": /^changed\//,
   checkpoint: /^full-pass\//,
+  "address record": /^probe\/nodes\//,
   notice: /^notices\//,
   "revoked token": /^revoked-tokens\//,
 };
