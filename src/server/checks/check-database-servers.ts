@@ -5,8 +5,9 @@ import type { NodeCheck } from "../../grpc/services/index.ts";
 type Server = Pick<HostStatus, "host" | "role" | "usable" | "reason" | "inRecovery">;
 
 /**
- * Judges what the load balancer knows of its servers. `configured` has the names of the primary and then of the replicas. As in `gitaly
- * check`, a configured server must respond and fit a role. Lag, a failover and the faults of discovered servers are notes.
+ * Judges what the load balancer knows of its servers. `configured` has the names of the primary and then of the replicas. The check
+ * fails without a primary that responds, and if a configured server fits no role, such as a second primary. Requests still work with lag,
+ * after a failover, and while any other server is down, so those are notes.
  */
 export function checkDatabaseServers(servers: readonly Server[], configured: readonly string[]): readonly NodeCheck[] {
   const problems: string[] = [];
@@ -19,9 +20,10 @@ export function checkDatabaseServers(servers: readonly Server[], configured: rea
     const swap = `${host} is a ${found} and configured as the ${wanted}`;
     if (usable && isSwapped) notes.push(swap);
     if (usable || reason === "not_checked") continue;
-    const isBroken = index >= 0 && (role === "none" || inRecovery === null);
+    const isBroken = role === "primary" ? inRecovery === null : role === "none" && index >= 0;
     (isBroken ? problems : notes).push(`${isSwapped ? `${swap}, and` : host} is not used: ${reason}`);
   }
+  if (!servers.some(({ role, reason }) => role === "primary" || reason === "not_checked")) problems.unshift("no server is the primary");
   if (problems.length > 0) return [{ name: "database", ok: false, message: joinProblems([...problems, ...notes]) }];
   return notes.length === 0 ? [] : [{ name: "database", ok: true, note: true, message: joinProblems(notes) }];
 }
