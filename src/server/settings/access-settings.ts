@@ -12,8 +12,8 @@ export interface Setting {
   readonly used: string | undefined;
   /** All values that the node accepts. */
   readonly accepted: readonly string[];
-  /** Whether hosts may differ in it on purpose, so that a difference is only a note. */
-  readonly mayDiffer?: boolean;
+  /** Why a difference is only a note. `tolerated`: hosts may differ on purpose. `outgoing`: another service verifies it, and may accept both. */
+  readonly ifDifferent?: "tolerated" | "outgoing";
 }
 
 /** By name. A setting that has no effect on the node is undefined, and is not compared. */
@@ -73,10 +73,10 @@ function httpSettings({ httpAccess, advertiseHost, advertiseHttp }: Config, { pa
     "http.password_file": users && unordered(users),
     "http.token_keys": slots(tokenKeys),
     "http.trusted_proxies": unordered(trustedProxies.map(networkBits)),
-    "http.names": auth ? undefined : { ...unordered(sharedNames), mayDiffer: true },
+    "http.names": auth ? undefined : { ...unordered(sharedNames), ifDifferent: "tolerated" },
     ...(auth?.method === "webhook" && {
       "http.webhook_url": exact(normalUrl(auth.url)),
-      "http.webhook_secret": exact(auth.secret),
+      ...outgoing("http.webhook_secret", auth.secret),
       "http.webhook_timeout": exact(auth.timeoutMs),
       "http.webhook_grace": exact(auth.graceMs),
     }),
@@ -92,7 +92,7 @@ function hookSettings({ hooks }: Config, { scripts }: SettingFiles): Settings {
     "hooks.pre_receive_url": exact(normalUrl(hooks.urls["pre-receive"])),
     "hooks.update_url": exact(normalUrl(hooks.urls.update)),
     "hooks.post_receive_url": exact(normalUrl(hooks.urls["post-receive"])),
-    "hooks.webhook_secret": Object.values(hooks.urls).some(Boolean) ? exact(hooks.webhookSecret) : undefined,
+    ...(Object.values(hooks.urls).some(Boolean) && outgoing("hooks.webhook_secret", hooks.webhookSecret)),
   };
 }
 
@@ -106,8 +106,7 @@ function gitlabSettings({ gitlab }: SettingFiles): Settings {
     "gitlab.url (address)": isSocket ? undefined : exact(normalUrl(url)?.replace(/\/+(?=\?|$)/, "")),
     "gitlab.relative_url_root": isSocket ? exact(relativeUrlRoot.replaceAll(/^\/+|\/+$/g, "")) : undefined,
     "gitlab.secret": slots([secret, ...(secondSecret ? [secondSecret] : [])].map((one) => one.trim())),
-    "gitlab.http-settings.user": isSocket ? undefined : exact(user),
-    "gitlab.http-settings.password": isSocket ? undefined : exact(password),
+    ...(!isSocket && { ...outgoing("gitlab.http-settings.user", user), ...outgoing("gitlab.http-settings.password", password) }),
     "gitlab.http-settings.read_timeout": exact(readTimeoutMs),
   };
 }
@@ -134,15 +133,23 @@ function limitSettings({ lfs, limits, routing, objectStorage }: Config): Setting
     "lfs.max_file_bytes": exact(lfs.maxFileBytes),
     "routing.unaware_clients": exact(routing.unawareClients === "refuse"),
     rate_limiting: unordered(limits.rates.map(({ method, intervalMs, burst }) => [method, intervalMs, burst].join())),
-    concurrency: { ...unordered(concurrency), mayDiffer: true },
-    pack_objects_limiting: { ...exact([limit, maxQueueLength, maxQueueWaitMs]), mayDiffer: true },
-    "object_storage.on_outage": { ...exact(objectStorage.onOutage), mayDiffer: true },
+    concurrency: { ...unordered(concurrency), ifDifferent: "tolerated" },
+    pack_objects_limiting: { ...exact([limit, maxQueueLength, maxQueueWaitMs]), ifDifferent: "tolerated" },
+    "object_storage.on_outage": { ...exact(objectStorage.onOutage), ifDifferent: "tolerated" },
   };
 }
 
 /** A value that must be the same on every node. */
 function exact(value: unknown): Setting {
   return slots([JSON.stringify(value ?? null)]);
+}
+
+/** A credential for another service, which holds the second slot during a rotation. Either all nodes have one, or none. */
+function outgoing(name: string, value: string | undefined): Settings {
+  return {
+    [name]: exact(value !== undefined),
+    [`${name} (value)`]: value === undefined ? undefined : { ...exact(value), ifDifferent: "outgoing" },
+  };
 }
 
 function unordered(values: readonly string[]): Setting {

@@ -11,8 +11,8 @@ export interface MemberSettings {
 /** A setting in which members differ. */
 export interface Difference {
   readonly setting: string;
-  /** `rotation`: every node accepts what any node sends. `tolerated`: hosts may differ in it. */
-  readonly kind: "conflict" | "rotation" | "tolerated";
+  /** `rotation`: every node accepts what any node sends. */
+  readonly kind: "conflict" | "rotation" | NonNullable<Setting["ifDifferent"]>;
   readonly nodes: readonly string[];
 }
 
@@ -63,7 +63,7 @@ export function differencesOf(own: Settings, members: readonly MemberSettings[])
     const difference = (kind: Difference["kind"], differing: typeof others) =>
       differing.length === 0 ? [] : [{ setting, kind, nodes: differing.map(({ node }) => node) }];
     const different = others.filter((theirs) => !isSame(ours, theirs));
-    if (ours.mayDiffer) return difference("tolerated", different);
+    if (ours.ifDifferent) return difference(ours.ifDifferent, different);
     const direct = different.filter((theirs) => !admits(ours, theirs) || !admits(theirs, ours));
     if (direct.length > 0) return difference("conflict", direct);
     // Two members that are two steps apart in a rotation each agree with a node between them.

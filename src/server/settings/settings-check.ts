@@ -49,6 +49,10 @@ const unknownFindings: Readonly<Record<Unknown, (nodes: string) => Finding>> = {
 const differenceFindings: Readonly<Record<Difference["kind"], (setting: string, nodes: string) => Finding>> = {
   conflict: (setting, nodes) => ({ level: "fail", text: `${setting} differs on ${nodes}; make it the same on every node` }),
   rotation: (setting, nodes) => ({ level: "note", text: `${setting} differs on ${nodes}, but is compatible: rotation in progress` }),
+  outgoing: (setting, nodes) => ({
+    level: "note",
+    text: `${setting} differs on ${nodes}; during a rotation, its receiver must accept both`,
+  }),
   tolerated: (setting, nodes) => ({ level: "note", text: `${setting} differs on ${nodes}` }),
 };
 

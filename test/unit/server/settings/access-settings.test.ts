@@ -50,6 +50,10 @@ const scripts = (common: string, ofRepositories?: string): Node => ["", { script
 const only = (key: string, value: string | undefined, both = "", expected = `conflict ${key}`) =>
   [key, both, `${both}; ${key} = ${value}`, expected] as const;
 
+/** The cases of a credential for another service: only one node has it, and both have different ones. */
+const outgoing = (key: string, both: string) =>
+  [only(key, '"s"', both), [key, `${both}; ${key} = "old"`, `${both}; ${key} = "new"`, `outgoing ${key} (value)`]] as const;
+
 const cases: (readonly [keys: string, Node, Node, expected: string])[] = [
   only("auth.token", '"t"', 'http.auth = "none"'),
   ["auth.token_file", token, 'auth.token_file = "/u"', "conflict auth.token"],
@@ -71,7 +75,7 @@ const cases: (readonly [keys: string, Node, Node, expected: string])[] = [
   ["http.trusted_proxies", 'http.trusted_proxies = ["fd00::1"]', 'http.trusted_proxies = ["fd00:1::"]', "conflict http.trusted_proxies"],
   only("http.names", '["git.example.com"]', "", "tolerated http.names"),
   ["http.webhook_url", webhook, webhook.replace("//h", "//i"), "conflict http.webhook_url"],
-  only("http.webhook_secret", '"s"', webhook),
+  ...outgoing("http.webhook_secret", webhook),
   only("http.webhook_timeout", '"1s"', webhook),
   only("http.webhook_grace", '"1s"', webhook),
   ["hooks.custom_hooks_dir gitlab-shell.dir", scripts("a"), scripts("b"), "conflict hooks.custom_hooks_dir"],
@@ -79,14 +83,14 @@ const cases: (readonly [keys: string, Node, Node, expected: string])[] = [
   only("hooks.run_stored", "true"),
   only("hooks.timeout", '"1s"'),
   ...["pre_receive", "update", "post_receive"].map((phase) => only(`hooks.${phase}_url`, '"http://h"')),
-  only("hooks.webhook_secret", '"s"', 'hooks.update_url = "http://h"'),
+  ...outgoing("hooks.webhook_secret", 'hooks.update_url = "http://h"'),
   ["gitlab.url", "", gitlab, "conflict gitlab.url"],
   ["gitlab.url", gitlab, gitlab.replace("//h", "//i"), "conflict gitlab.url (address)"],
   ["gitlab.secret gitlab.secret_file", gitlab, gitlab.replace('"s"', '"u"'), "conflict gitlab.secret"],
   ["gitlab.second_secret gitlab.second_secret_file", gitlab, `${gitlab}; gitlab.second_secret = "u"`, "rotation gitlab.secret"],
   only("gitlab.relative_url_root", '"/git"', socket),
-  only("gitlab.http-settings.user", '"u"', gitlab),
-  only("gitlab.http-settings.password", '"p"', gitlab),
+  ...outgoing("gitlab.http-settings.user", gitlab),
+  ...outgoing("gitlab.http-settings.password", gitlab),
   only("gitlab.http-settings.read_timeout", "1", gitlab),
   only("git.max_push_bytes", '"1MiB"', "", "conflict git.max_push_bytes or git.config (receive.maxInputSize)"),
   only("git.max_object_bytes", '"1MiB"'),
