@@ -15,4 +15,4 @@ export {
 export { type HookedRepositories, PushHooks, type PushHooksDeps } from "./push-hooks.ts";
 export type { EnqueuedPush, PushTarget, PushThroughHooks } from "./push-through-hooks.ts";
 export { findMisplacedScripts } from "./script-files.ts";
-export { ScriptFinder } from "./script-finder.ts";
+export { findOwnDirs, ScriptFinder } from "./script-finder.ts";

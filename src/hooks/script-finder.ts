@@ -86,7 +86,7 @@ export class ScriptFinder {
       for (const file of await findMisplacedScripts(common.dir)) ignored.push(`${file} does not run; move it into ${file}.d`);
     }
     const hasOwn = common?.names.includes(repositoriesName) === true;
-    const ownDirs = hasOwn ? await ownDirsBelow(join(common.dir, repositoriesName)) : [];
+    const ownDirs = hasOwn ? (await findOwnDirs(common.dir)).dirs : [];
     for (const dir of new Set([...ownDirs, ...this.#suspects]))
       if (await isSound(findScripts([dir], undefined))) this.#suspects.delete(dir);
     return { problems: [...problems], ignored };
@@ -119,17 +119,26 @@ function isNoDirectory(path: string): Promise<boolean> {
   );
 }
 
-/** The `custom_hooks` directories below `root`, and the directories that cannot be searched for them. */
-async function ownDirsBelow(root: string): Promise<readonly string[]> {
-  const found: string[] = [];
-  const queue = [root];
+/**
+ * Searches `repositories` in `customHooksDir`, and follows links as a push does. Returns the `custom_hooks` directories and those that
+ * cannot be searched for them, and whether it has looked everywhere. Never rejects.
+ */
+export async function findOwnDirs(customHooksDir: string): Promise<{ readonly dirs: readonly string[]; readonly isComplete: boolean }> {
+  const dirs: string[] = [];
+  const queue = [join(customHooksDir, repositoriesName)];
+  let isComplete = true;
   for (const dir of queue) {
-    const entries = await readdir(dir, { withFileTypes: true }).catch(() => undefined);
-    if (!entries) found.push(dir);
-    for (const entry of entries ?? []) {
-      if (entry.name === ownName) found.push(join(dir, ownName));
-      else if (entry.isDirectory() && queue.length < maxSurveyedDirs) queue.push(join(dir, entry.name));
+    const entries = await readdir(dir, { withFileTypes: true }).catch((error: unknown) => {
+      if (errnoOf(error) !== "ENOTDIR" || dir === queue[0]) dirs.push(dir);
+      return [];
+    });
+    for (const entry of entries) {
+      if (entry.name === ownName) dirs.push(join(dir, ownName));
+      else if (entry.isDirectory() || entry.isSymbolicLink()) {
+        isComplete &&= queue.length < maxSurveyedDirs;
+        if (isComplete) queue.push(join(dir, entry.name));
+      }
     }
   }
-  return found;
+  return { dirs, isComplete };
 }

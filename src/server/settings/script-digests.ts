@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { readdir, stat } from "node:fs/promises";
-import { join } from "node:path";
-import { ScriptFinder } from "../../hooks/index.ts";
+import { stat } from "node:fs/promises";
+import { relative } from "node:path";
+import { findOwnDirs, ScriptFinder } from "../../hooks/index.ts";
 
 /** Which hook scripts a push would run: their phases, their order and their contents. Files that do not run do not count. */
 export interface ScriptDigests {
@@ -13,21 +13,21 @@ export interface ScriptDigests {
 }
 
 const phases = ["pre-receive", "update", "post-receive"] as const;
-const maxDirectories = 500;
 const unreadable = "unreadable";
 
 /** Reads the scripts in `hooks.custom_hooks_dir`. Errors: the signal's reason. */
 export async function digestScripts(dir: string | undefined, signal: AbortSignal): Promise<ScriptDigests> {
   const common = await digestPhases([], dir, signal);
-  const root = dir === undefined ? undefined : join(dir, "repositories");
-  const paths = root === undefined ? [] : await repositoriesIn(root, signal);
+  if (dir === undefined) return { common, ofRepositories: "" };
+  const { dirs, isComplete } = await findOwnDirs(dir);
   const entries: string[] = [];
-  for (const path of paths?.sort() ?? []) {
-    const digest = await digestPhases([join(root ?? "", path, "custom_hooks")], undefined, signal);
-    if (digest !== "") entries.push(JSON.stringify([path, digest]));
+  for (const own of isComplete ? dirs.toSorted() : []) {
+    signal.throwIfAborted();
+    const digest = await digestPhases([own], undefined, signal);
+    if (digest !== "") entries.push(JSON.stringify([relative(dir, own), digest]));
   }
   signal.throwIfAborted();
-  return { common, ofRepositories: paths && entries.join() };
+  return { common, ofRepositories: isComplete ? entries.join() : undefined };
 }
 
 /** "" if no script would run. */
@@ -47,19 +47,4 @@ async function digestFile(file: string, signal: AbortSignal): Promise<string> {
   const hash = createHash("sha256");
   for await (const chunk of createReadStream(file, { signal })) hash.update(chunk as Buffer);
   return hash.digest("hex");
-}
-
-/** The relative paths below `root` that have a `custom_hooks`. Undefined if there are too many directories. */
-async function repositoriesIn(root: string, signal: AbortSignal): Promise<string[] | undefined> {
-  const found: string[] = [];
-  const visited = [""];
-  for (const path of visited) {
-    signal.throwIfAborted();
-    for (const entry of await readdir(join(root, path), { withFileTypes: true }).catch(() => [])) {
-      if (entry.name === "custom_hooks") found.push(path);
-      else if (entry.isDirectory() || entry.isSymbolicLink()) visited.push(join(path, entry.name));
-    }
-    if (visited.length > maxDirectories) return undefined;
-  }
-  return found;
 }

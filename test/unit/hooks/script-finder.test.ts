@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { ScriptFinder } from "../../../src/hooks/index.ts";
+import { findOwnDirs, ScriptFinder } from "../../../src/hooks/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
 
 let root: string;
@@ -80,6 +80,16 @@ test("a survey names the scripts that do not run, but no backups, samples or hid
       expect.stringContaining(text),
     ),
   });
+});
+
+test("a survey follows links to a repository's directory, and ends in a loop of them", async () => {
+  script("shared/custom_hooks/update", 0o644);
+  symlinkSync(at("shared"), at("hooks/repositories/a.git"));
+  symlinkSync(at("shared/custom_hooks/update"), at("hooks/repositories/README"));
+  expect(await finderOf().survey()).toEqual({ problems: [], ignored: [expect.stringContaining("a.git/custom_hooks/update is skipped")] });
+  expect(await findOwnDirs(at("hooks"))).toMatchObject({ isComplete: true });
+  for (const name of ["x", "y"]) symlinkSync(".", at(`hooks/repositories/${name}`));
+  expect(await findOwnDirs(at("hooks"))).toMatchObject({ isComplete: false });
 });
 
 test("a fault that a push has met in a repository's own directory is in each survey until it is repaired", async () => {
