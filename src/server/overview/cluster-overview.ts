@@ -1,6 +1,6 @@
 import type { Clock, RepositoryName } from "../../base/index.ts";
 import { grpcPeerOf, type PeerCredentials, peerClient } from "../../cluster/index.ts";
-import { nodeStatus, type ServicesDeps } from "../../grpc/services/index.ts";
+import { type NodeCheck, nodeStatus, type ServicesDeps } from "../../grpc/services/index.ts";
 import type { ClusterNode, ClusterSnapshot, ClusterStatusSource, NodeReport, RepositoryOwners } from "../../http/ui/index.ts";
 import type { StatusResponse } from "../../proto/gen/gitaly_gossip/v1/StatusResponse.ts";
 import { ownerShares, type Ring, type Site } from "../../ring/index.ts";
@@ -46,12 +46,15 @@ export interface ClusterOverviewDeps extends MonitorDeps {
 /** Concurrent page requests share a snapshot that is at most this old. */
 const snapshotMaxAgeMs = 500;
 const maxListedOwners = 50;
+/** A comparison of settings waits for slow members, and makes each one read its hooks. */
+const settingsPoll = { timeoutMs: 5000, pauseMs: 10_000 };
 
 /** What this node knows about the cluster, for display. */
 export class ClusterOverview implements ClusterStatusSource, AsyncDisposable {
   readonly #deps: ClusterOverviewDeps;
   readonly #log: MemberLog;
   readonly #reports: MemberReports<NodeReport>;
+  readonly #settings: MemberReports<readonly NodeCheck[]>;
   readonly #subscription: Disposable;
   #shares: RingShares | undefined;
   #newest: { readonly atMs: number; readonly snapshot: Promise<ClusterSnapshot> } | undefined;
@@ -66,6 +69,8 @@ export class ClusterOverview implements ClusterStatusSource, AsyncDisposable {
       return reportOf(await client.cluster.status({}, { signal }));
     };
     this.#reports = new MemberReports({ fetchReport, clock, tasks: deps.tasks });
+    const compare = (_self: MemberInfo, signal: AbortSignal) => services.settings.compare(signal);
+    this.#settings = new MemberReports({ fetchReport: compare, clock, tasks: deps.tasks, poll: settingsPoll });
   }
 
   read(): Promise<ClusterSnapshot> {
@@ -95,7 +100,7 @@ export class ClusterOverview implements ClusterStatusSource, AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#subscription[Symbol.dispose]();
-    await this.#reports[Symbol.asyncDispose]();
+    await Promise.all([this.#reports[Symbol.asyncDispose](), this.#settings[Symbol.asyncDispose]()]);
   }
 
   async #read(): Promise<ClusterSnapshot> {
@@ -103,7 +108,10 @@ export class ClusterOverview implements ClusterStatusSource, AsyncDisposable {
     const own = await nodeStatus(services)();
     const { self, members, ring } = services.view();
     const others = members.filter(({ name }) => name !== self);
-    const results = new Map(this.#reports.read(others)).set(self, { isResponding: true, report: reportOf(own) });
+    const compared = this.#settings.read(members.filter(({ name }) => name === self)).get(self)?.report ?? [];
+    // Only this node compares, so a passing check would count one node of many.
+    const checks = [...(own.checks ?? []), ...compared.filter(({ ok, note }) => !ok || note)];
+    const results = new Map(this.#reports.read(others)).set(self, { isResponding: true, report: reportOf({ ...own, checks }) });
     const shares = this.#sharesOf(ring);
     return {
       self,

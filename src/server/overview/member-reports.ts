@@ -13,11 +13,12 @@ export interface MemberReportsDeps<Report> extends MonitorDeps {
   /** Requests a member's status. */
   readonly fetchReport: (member: MemberInfo, signal: AbortSignal) => Promise<Report>;
   readonly clock: Clock;
+  /** The timeout of one request, and the pause between two polls. Default: those for status reports. */
+  readonly poll?: { readonly timeoutMs: number; readonly pauseMs: number };
 }
 
-const requestTimeoutMs = 1000;
+const statusPoll = { timeoutMs: 1000, pauseMs: 2000 };
 const maxConcurrent = 16;
-const pauseMs = 2000;
 const maxOverdueMs = 5000;
 /** In a large cluster, polling would otherwise keep this node busy. */
 const pausePerMemberMs = 50;
@@ -38,13 +39,13 @@ export class MemberReports<Report> implements AsyncDisposable {
 
   /** The last results by member name. Starts a new poll if the last one is old, without waiting for it. */
   read(members: readonly MemberInfo[]): ReadonlyMap<string, PollResult<Report>> {
-    const { clock } = this.#deps;
+    const { clock, poll = statusPoll } = this.#deps;
     if (!this.#round && !this.#stop.signal.aborted && clock.monotonic() >= this.#nextRoundMs) {
       // Nobody has read for a while, so the results may describe a state that is long gone.
       if (clock.monotonic() > this.#nextRoundMs + maxOverdueMs) this.#results.clear();
       this.#round = this.#polls.track(this.#poll(members)).finally(() => {
         this.#round = undefined;
-        this.#nextRoundMs = clock.monotonic() + pauseMs + members.length * pausePerMemberMs;
+        this.#nextRoundMs = clock.monotonic() + poll.pauseMs + members.length * pausePerMemberMs;
       });
     }
     return this.#results;
@@ -71,7 +72,8 @@ export class MemberReports<Report> implements AsyncDisposable {
   }
 
   async #pollOne(member: MemberInfo): Promise<void> {
-    using deadline = startDeadline(this.#deps.clock, requestTimeoutMs, this.#stop.signal);
+    const { clock, poll = statusPoll } = this.#deps;
+    using deadline = startDeadline(clock, poll.timeoutMs, this.#stop.signal);
     try {
       const report = await abortable(this.#deps.fetchReport(member, deadline.signal), deadline.signal);
       this.#results.set(member.name, { isResponding: true, report });

@@ -1,13 +1,15 @@
 import { chmod, mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { hashSync } from "bcrypt";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { until } from "../../support/base/until.ts";
 import { nodeCommand } from "../../support/cli/node-command.ts";
+import { basic } from "../../support/policy/http-users.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
-const [ada, bob] = ["ada", "bob"].map((user) => `${user}:$2y$04$${user[0]?.repeat(53)}`);
+const [ada, bob] = ["ada", "bob"].map((user) => `${user}:${hashSync("pw", 4)}`);
 const script = "hooks/pre-receive.d/policy";
 
 test("status names the file that differs and its node, until it is repaired, and the nodes stay ready", async () => {
@@ -39,6 +41,14 @@ test("status names the file that differs and its node, until it is repaired, and
   await shows(first, /^FAIL +settings.* http\.password_file differs on n2;/m);
   await shows(second, /^FAIL +settings.* http\.password_file differs on n1;/m);
   expect((await fetch(`http://${second.server.info.http}/-/ready`, { method: "HEAD" })).status).toBe(200);
+  const page = async () =>
+    (await fetch(`http://${first.server.info.http}/-/cluster`, { headers: { authorization: basic("ada", "pw") } })).text();
+  await until(
+    "the page shows it",
+    async () => /fails?: [^<]*settings.*http\.password_file differs on n2/s.test(await page()),
+    30_000,
+    page,
+  );
   await write("n1", "users", `${ada}\n`);
   await shows(first, same);
 
