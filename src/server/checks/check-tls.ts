@@ -11,9 +11,15 @@ export function usesTls({ tls }: Pick<Config, "tls">): boolean {
   return (tls.certificatePath ?? tls.caPath ?? tls.clientCaPath) !== undefined;
 }
 
+/** The listeners over TLS to whose advertised address clients are sent. A standalone node has no peers, and redirects no gRPC call. */
+export function advertisedOverTls<T>({ storages }: Pick<Config, "storages">, grpc: T, https: T): readonly T[] {
+  return storages.length > 0 ? [https] : [grpc, https];
+}
+
 /** The hosts to which a node that starts now would send its TLS clients. */
-export function expectedTlsHosts({ grpcOverTls, https, advertiseHost }: Config): readonly string[] {
-  return [grpcOverTls, https].flatMap((listener) =>
+export function expectedTlsHosts(config: Config): readonly string[] {
+  const { grpcOverTls, https, advertiseHost } = config;
+  return advertisedOverTls(config, grpcOverTls, https).flatMap((listener) =>
     listener ? (advertiseHost ?? new OwnHost(undefined).hostFor(listener.host, undefined)) : [],
   );
 }

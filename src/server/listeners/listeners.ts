@@ -16,6 +16,7 @@ import { Pipeline, type PipelineDeps } from "../../policy/admission/index.ts";
 import { createGrpcAccess } from "../../policy/auth/index.ts";
 import type { CallLimitsOptions } from "../../policy/limits/index.ts";
 import { ReadSpread } from "../../routing/index.ts";
+import { advertisedOverTls } from "../checks/check-tls.ts";
 import { disposeAsync } from "../close-stack.ts";
 import { type ListenerFacts, notReadyReason } from "../node-facts.ts";
 import type { NodeMode } from "../node-mode.ts";
@@ -95,7 +96,7 @@ export class Listeners implements ListenerFacts {
 
   get tlsHosts(): readonly string[] {
     const { grpcsAddress = "", httpsAddress = "" } = this.#advertisement?.current ?? {};
-    return [grpcsAddress, httpsAddress].flatMap((address) => splitHostPort(address)?.host ?? []);
+    return advertisedOverTls(this.#config, grpcsAddress, httpsAddress).flatMap((address) => splitHostPort(address)?.host ?? []);
   }
 
   get runningCalls(): number {

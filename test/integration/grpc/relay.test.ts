@@ -160,6 +160,25 @@ test.each([
   expect(said === `want${"n2".repeat(2_500_000)}`).toBe(true);
 });
 
+test("during a rotation, a sidechannel is relayed for either token to an owner that has only the first", async () => {
+  const deps = { clock: systemClock, metrics: noMetrics };
+  const relay = createGrpcAccess({ token: "new", secondToken: "old", transitioning: false }, deps);
+  const owner = createGrpcAccess({ token: "new", transitioning: false }, deps);
+  // Both nodes get this object. Of each call, the relay checks the token first.
+  const turns: GrpcAccess[] = [];
+  await using scene = await start(sidechannelServices, { ...relay, refusalOf: (header) => (turns.shift() ?? relay).refusalOf(header) });
+  const signed = (secret: string) => ({ authorization: grpcToken(secret, Date.now()) });
+  for (const secret of ["old", "new"]) {
+    turns.push(relay, owner);
+    await using client = await BackchannelClient.connect(portOf(scene.relay.address));
+    const { code, said } = await client.talk(clone, { repository: scene.repository }, "want", signed(secret));
+    expect([code, said.slice(0, 6), turns]).toEqual([status.OK, "wantn2", []]);
+  }
+  await using client = await BackchannelClient.connect(portOf(scene.relay.address));
+  const refused = await client.call(clone, { repository: scene.repository }, { ...signed("other"), "gitaly-sidechannel-id": "1" });
+  expect(refused.code).toBe(status.PERMISSION_DENIED);
+});
+
 test("a call with a sidechannel is served locally if the owner is down", async () => {
   await using scene = await start(sidechannelServices);
   await scene.front[Symbol.asyncDispose]();

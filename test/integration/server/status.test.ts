@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeEach, expect, test } from "vitest";
@@ -8,12 +8,14 @@ import { openClient } from "../../../src/cli/open-client.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { openObjectStore } from "../../../src/objectstore/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
+import { expectedTlsHosts } from "../../../src/server/checks/check-tls.ts";
 import { runChecks } from "../../../src/server/index.ts";
 import { writeMoveMark } from "../../../src/storage/records/recorded-id.ts";
 import { until } from "../../support/base/until.ts";
 import { runFakeCli } from "../../support/cli/fake-cli.ts";
 import { TempRepo } from "../../support/git/temp-repo.ts";
 import { TlsFiles } from "../../support/network/tls-files.ts";
+import { basic } from "../../support/policy/http-users.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 
@@ -100,6 +102,46 @@ test("status fails while a program or file of the node is unusable, and recovers
   expect(await client.server.readinessCheck({})).toMatchObject({ Result: "okResponse" });
 });
 
+test.each([
+  ["clustered", false],
+  ["standalone", true],
+])("a %s node whose gRPC certificate has only the name that clients use passes the check: %s", async (mode, ok) => {
+  const files = await TlsFiles.create(nodes.root);
+  await files.replace(files.issue({ hosts: ["gitaly.example.com"] }));
+  const { GITALY_HTTPS_ADDR: _https, ...env } = files.settings;
+  const toml = mode === "standalone" ? storage() : undefined;
+  const node = await nodes.start("a", {}, { env, ...(toml && { toml }) });
+  await node.server.whenReady(neverAborted);
+  expect((await checksOf(node))["tls"]).toMatchObject({ ok });
+  expect(expectedTlsHosts(nodes.config("checked", {}, env, toml))).toEqual(ok ? [] : ["127.0.0.1"]);
+});
+
+test("status fails while audit lines are lost, and no log shows a token that was sent as a user name", async () => {
+  symlinkSync("/dev/full", at("audit.log"));
+  const [token, second] = ["the-first-token", "the-second-token"];
+  const env = { GITALY_AUTH_TOKEN: token, GITALY_AUTH_SECOND_TOKEN: second, GITALY_AUDIT_FILE: at("audit.log") };
+  const node = await nodes.start("a", {}, { env, toml: storage() });
+  await node.server.whenReady(neverAborted);
+  await using client = new GitalyClient({ addresses: node.server.info.grpc, token: second });
+  const check = async () => (await client.cluster.status({ refresh: true })).checks.find(({ name }) => name === "audit_log");
+  const attempt = async () => {
+    for (const user of [token, second]) {
+      const url = `http://${node.server.info.http}/a.git/info/refs?service=git-receive-pack`;
+      await (await fetch(url, { headers: { authorization: basic(user, "wrong") } })).text();
+    }
+  };
+  await attempt();
+  expect(await check()).toMatchObject(fails(/went to the node's log.*ENOSPC/));
+  rmSync(at("audit.log"));
+  await until("the file is reopened", () => attempt().then(() => existsSync(at("audit.log"))));
+  await attempt();
+  expect(await check()).toMatchObject({ ok: true });
+  for (const text of [node.log.join(), readFileSync(at("audit.log"), "utf8")]) {
+    expect(text).toContain('"user":"***"');
+    expect(text).not.toMatch(/the-(first|second)-token/);
+  }
+});
+
 test("status finds a store that refuses only writes, or whose clock differs", async () => {
   let skewMs = 0;
   let isDenied = false;
@@ -177,6 +219,7 @@ test("a node whose store was moved is fenced in status, members, health checks a
   expect([status.code, JSON.parse(status.stdout).state]).toEqual([1, "fenced"]);
   expect(JSON.parse((await cli("members")).stdout)).toMatchObject([{ status: "fenced" }]);
   await using client = new GitalyClient({ addresses: addr });
+  expect((await client.cluster.listMembers({})).members).toMatchObject([{ status: "fenced" }]);
   expect(await client.health.check({ service: "" })).toMatchObject({ status: "NOT_SERVING" });
   const page = await (await fetch(`http://${node.server.info.http}/-/cluster`)).text();
   expect(page).toMatch(/class="warn">[^<]*fail[^<]*storages.*class="state fenced"/s);
