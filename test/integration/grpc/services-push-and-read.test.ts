@@ -4,16 +4,19 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { CodedError, systemClock } from "../../../src/base/index.ts";
+import type { RequestOf } from "../../../src/grpc/server/index.ts";
 import { findCommit } from "../../../src/grpc/services/commit/find-commit.ts";
+import { listCommits } from "../../../src/grpc/services/commit/list-commits.ts";
 import { findDefaultBranchName } from "../../../src/grpc/services/ref/find-default-branch-name.ts";
 import { listRefs } from "../../../src/grpc/services/ref/list-refs.ts";
 import { createRepository } from "../../../src/grpc/services/repository/create-repository.ts";
 import { removeRepository } from "../../../src/grpc/services/repository/remove-repository.ts";
 import { repositoryExists } from "../../../src/grpc/services/repository/repository-exists.ts";
 import { repositorySize } from "../../../src/grpc/services/repository/repository-size.ts";
+import { messageCodec } from "../../../src/proto/index.ts";
 import { makeHistory } from "../../support/git/history.ts";
 import { git, runGit } from "../../support/git/stock-git.ts";
-import { collect, repositoryMessage, ServicesFixture } from "../../support/grpc/services-fixture.ts";
+import { collect, fakeMember, fakeView, repositoryMessage, ServicesFixture } from "../../support/grpc/services-fixture.ts";
 import { type ServicesNode, startServicesNode } from "../../support/grpc/services-node.ts";
 
 let dir: string;
@@ -65,6 +68,23 @@ async function startWork(node: ServicesNode, ...flags: string[]): Promise<void> 
   await git("init", "-q", "-b", "main", ...flags, work);
   await git("-C", work, "remote", "add", "origin", `${node.url}/group/app.git`);
 }
+
+test("the cursor of ListCommits is a commit id while the cluster has a node that knows no other", async () => {
+  await using node = await startServicesNode(dir);
+  await create(node);
+  await startWork(node);
+  await commitFile("a", "A");
+  const oid = await commitFile("b", "B");
+  await git("-C", work, "push", "-q", "origin", "main");
+  const codec = messageCodec<object, RequestOf<"ListCommits">>("gitaly.ListCommitsRequest");
+  const request = codec.decode(codec.encode({ repository, revisions: ["main"], paginationParams: { limit: 1 } }));
+  const cursorBeside = async (other: Parameters<typeof fakeMember>[1]) => {
+    const view = () => fakeView([fakeMember("n1"), fakeMember("n2", other)]);
+    return (await collect(listCommits({ ...node.deps, view })(request, call()))).at(-1)?.paginationCursor?.nextCursor;
+  };
+  expect(await cursorBeside({ version: "0.2.0" })).toBe(oid);
+  expect(await cursorBeside({ version: "0.2.0", status: "left" })).toBe(btoa(`{"commit_id":"${oid}"}`));
+});
 
 test.each(["sha1", "sha256"] as const)("RPCs and clones see what stock git pushes to a new %s repository", async (format) => {
   await using node = await startServicesNode(dir);

@@ -2,6 +2,7 @@ import * as z from "zod";
 import { CodedError, parseJson } from "../../../base/index.ts";
 import { checkRevisions, logCommits, readMailmap, type WalkedCommit } from "../../../operations/read/index.ts";
 import { openForRead } from "../../../repository/index.ts";
+import type { MemberView } from "../../../routing/index.ts";
 import { type CallContext, type RequestOf, type ResponseOf, targetRepository } from "../../server/index.ts";
 import { byteStrings } from "../byte-strings.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
@@ -10,7 +11,7 @@ import { commitGroups } from "./commit-groups.ts";
 import { findRevisions, timeLimits, walkOrders } from "./find-revisions.ts";
 
 /** ListCommits: the commits that `git rev-list` finds. If there is a next page, the last message has its cursor. */
-export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "view">) {
   return async function* (request: RequestOf<"ListCommits">, call: CallContext): AsyncGenerator<ResponseOf<"ListCommits">> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = await byteStrings(request.revisions, (revision) =>
@@ -45,7 +46,7 @@ export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
       if (pending) yield pending;
       pending = { commits };
     }
-    if (pending) yield page.hasMore ? { ...pending, paginationCursor: { nextCursor: pageToken(page.last) } } : pending;
+    if (pending) yield page.hasMore ? { ...pending, paginationCursor: { nextCursor: pageToken(page.last, deps.view()) } } : pending;
   };
 }
 
@@ -58,8 +59,9 @@ function checkFollow({ paths, reverse, skip }: RequestOf<"ListCommits">): void {
 
 const tokenSchema = z.object({ commit_id: z.string().min(1) });
 
-/** The token of the page after this commit: JSON in base64, as Gitaly's. */
-function pageToken(oid: string): string {
+/** The token of the page after this commit: JSON in base64, as Gitaly's, or its id while a node that accepts nothing else may get it. */
+function pageToken(oid: string, { members }: MemberView): string {
+  if (members.some(({ status, version }) => status !== "left" && ["0.1.0", "0.2.0"].includes(version))) return oid;
   return Buffer.from(JSON.stringify({ commit_id: oid })).toString("base64");
 }
 
