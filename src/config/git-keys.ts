@@ -42,7 +42,7 @@ export const gitKeys = {
     size.refine((bytes) => bytes >= 2 ** 28, "must be at least 256MiB"),
     "Memory limit of one git process, without mapped packs. Commands that read a part of a repository get a quarter of it.",
     undefined,
-    { unset: "half of the memory, at least 1 GiB; under a memory limit, half of that, at least 256 MiB" },
+    { unset: "half of the memory or of its limit, at least 1 GiB" },
   ),
   "git.config": key(
     "tables",

@@ -26,11 +26,11 @@ const gibibyte = 2 ** 30;
  * container that exceeds it. On a plain machine the kernel kills only the largest git process.
  */
 export function defaultLimits(processes = 1, { cores, memoryBytes, limitBytes }: Machine = readMachine()): DefaultLimits {
-  const isLimited = limitBytes < memoryBytes;
-  const shareBytes = isLimited ? limitBytes / processes : Number.POSITIVE_INFINITY;
+  const shareBytes = limitBytes < memoryBytes ? limitBytes / processes : Number.POSITIVE_INFINITY;
   return {
     maxChildren: Math.max(8, Math.min(64, Math.floor(shareBytes / (128 * mebibyte)))),
-    maxProcessBytes: Math.floor(isLimited ? Math.max(256 * mebibyte, limitBytes / 2) : Math.max(gibibyte, memoryBytes / 2)),
+    // Below 1 GiB, the quarter that a diff or a merge gets would refuse requests that fit in the container.
+    maxProcessBytes: Math.max(gibibyte, Math.floor(Math.min(memoryBytes, limitBytes) / 2)),
     compactions: Math.max(1, Math.floor(Math.min(cores / 4 / processes, shareBytes / (4 * gibibyte)))),
   };
 }

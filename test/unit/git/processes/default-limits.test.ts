@@ -9,7 +9,7 @@ test.each([
   ["a limit above the machine's memory", 1, 64, 32, 2 ** 33, [64, 16, 16]],
   ["a large container", 1, 16, 256, 64, [64, 32, 4]],
   ["a container of 4 GiB on a large machine", 1, 64, 256, 4, [32, 2, 1]],
-  ["a tiny container", 1, 64, 256, 0.25, [8, 0.25, 1]],
+  ["a tiny container", 1, 64, 256, 0.25, [8, 1, 1]],
   ["four processes on a machine", 4, 64, 32, Infinity, [64, 16, 4]],
   ["four processes in a container", 4, 64, 256, 16, [32, 8, 1]],
 ])("the default limits for %s", (_name, processes, cores, memory, limit, expected) => {
