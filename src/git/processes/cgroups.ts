@@ -157,8 +157,9 @@ export class Cgroups implements Disposable {
   }
 
   #createParent({ root, controllers, settings }: Hierarchy): void {
-    if (!existsSync(root)) this.#undo.push(() => rmdirSync(root));
+    const isNew = !existsSync(root);
     createCgroup(root, {});
+    if (isNew) this.#undo.push(() => rmdirSync(root));
     removeAbandoned(root);
     const enabled = controllers.map((name) => `+${name}`).join(" ");
     if (enabled !== "") {
