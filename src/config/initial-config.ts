@@ -45,7 +45,7 @@ ${line("token_keys", [secret("base64")])}
 [cluster]
 # The number of nodes that keep a repository cached. With 1, a failover starts cold.
 replicas = 2
-# Whom a node contacts first, instead of --join-addr. Set data_dir before you add this to a node that has run.
+# Whom a node contacts first, instead of --join-addr.
 # join_addrs = ["http://HOST-1", "http://HOST-2"]
 # Gossip, over UDP and TCP.
 gossip_addr = "[::]:7946"
