@@ -34,17 +34,7 @@ export async function openObjectStore(
   deps: OpenObjectStoreDeps,
   { create = true, publicEndpoint, ...options }: OpenObjectStoreOptions = {},
 ): Promise<ObjectStore> {
-  const driver = await openDriver(url, { create, publicEndpoint }, deps);
-  checkPublicEndpoint(url, driver, publicEndpoint);
-  return new ManagedStore(driver, { ...defaultManagedStoreOptions, ...options }, deps);
-}
-
-/** Throws `bad_config` if clients are to download from a bucket whose credentials cannot sign URLs. */
-export function checkPublicEndpoint(url: string, { direct }: ObjectStore, publicEndpoint: string | undefined): void {
-  if (publicEndpoint === undefined || direct || new URL(url).protocol === "file:") return;
-  const message =
-    "object_storage.public_url needs signed URLs, which a SAS token or anonymous access cannot make; unset it, or use a key or an identity";
-  throw new CodedError("bad_config", message, { key: "object_storage.public_url" });
+  return new ManagedStore(await openDriver(url, { create, publicEndpoint }, deps), { ...defaultManagedStoreOptions, ...options }, deps);
 }
 
 /** Opens a bucket whose keys another program chooses. The caller validates them. Sends no request. Errors: `bad_config`. */

@@ -9,6 +9,8 @@ export interface StoreHealth {
   /** Empty when proven. */
   readonly message: string;
   readonly code?: Code;
+  /** What is wrong with a proven store, without endangering the repositories in it. */
+  readonly warning?: string;
   /** Why the last request since the self-test failed; "" if it succeeded. For diagnostics only. */
   readonly lastError?: string;
 }
@@ -18,6 +20,8 @@ const maxObjectBytes = 1024;
 const maxCreates = 6;
 /** How long the race goes on after its first winner. SeaweedFS 4.18 takes two seconds for each loser, one after the other. */
 const raceTailMs = 2000;
+const foldersWarning =
+  "the store lists folders as objects, so garbage collection and copies can fail; on Azure, use an account without a hierarchical namespace";
 
 export interface SelfTestOptions {
   /** Timeout of the whole self-test, in milliseconds. Default 60,000. */
@@ -38,7 +42,7 @@ export async function selfTestStore(deps: StoreDeps, options: SelfTestOptions, s
   try {
     // Lists come before reads of absent keys, which AWS denies without the permission to list.
     const health = (await test.createOnly()) ?? (await test.race()) ?? (await test.listOrder()) ?? (await test.readAfterWrite());
-    return health ?? { state: "proven", message: "" };
+    return health ?? { state: "proven", message: "", ...(test.listsFolders && { warning: foldersWarning }) };
   } catch (error) {
     signal.throwIfAborted();
     if (deadline.signal.aborted) {
@@ -54,6 +58,8 @@ export async function selfTestStore(deps: StoreDeps, options: SelfTestOptions, s
 }
 
 class SelfTest {
+  /** Valid after `listOrder`. */
+  listsFolders = false;
   readonly #deps: StoreDeps;
   readonly #signal: AbortSignal;
   readonly #prefix: string;
@@ -130,9 +136,7 @@ class SelfTest {
       return found;
     };
     const all = await keys(this.#prefix, 1000, 1);
-    if (all.includes(prefix.slice(0, -1))) {
-      return broken("the store lists folders as objects; on Azure, use a storage account without a hierarchical namespace");
-    }
+    this.listsFolders = all.includes(prefix.slice(0, -1));
     const expected = names.map((name) => prefix + name);
     const inFolder = all.filter((key) => key.startsWith(prefix) && key !== prefix);
     const asExpected = same(inFolder, expected) && same(await keys(prefix, 1, 2), expected.slice(0, 2));

@@ -23,6 +23,12 @@ export function isSigningFailure(error: unknown): boolean {
   return CodedError.is(error, "store_unavailable") && error.fields["unsigned"] === true;
 }
 
+/** Why clients cannot download from this store at `object_storage.public_url`; "" if they can. Nodes serve a directory's objects themselves. */
+export function publicEndpointProblem({ direct, description }: ObjectStore): string {
+  if (direct || !/^(?:azblob|gs):/.test(description)) return "";
+  return "object_storage.public_url needs signed URLs, which a SAS token or anonymous access cannot make; unset it, or use a key or an identity";
+}
+
 /** Turns signed URLs off when signing fails or the store refuses them, until a periodic check finds that they work again. */
 export class SigningWatch {
   /** The store, whose signing fails at once while there is a problem. See `isSigningFailure`. */
@@ -31,11 +37,12 @@ export class SigningWatch {
   readonly task: PeriodicTask | undefined;
   readonly #options: SigningWatchOptions;
   readonly #deps: SigningWatchDeps;
-  #problem = "";
+  #problem: string;
 
   constructor(options: SigningWatchOptions, deps: SigningWatchDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#problem = options.hasPublicEndpoint ? publicEndpointProblem(deps.store) : "";
     const { direct } = deps.store;
     this.store = direct ? storeView(deps.store, { direct: this.#guarded(direct) }) : deps.store;
     this.task =

@@ -7,7 +7,7 @@ import { type Config, defaultDataDir, type StorageDirectory } from "../config/in
 import { createLoadBalancer, serverNames } from "../db/index.ts";
 import { Cgroups, type CgroupsOptions, createGit } from "../git/index.ts";
 import { ScriptFinder } from "../hooks/index.ts";
-import { checkPublicEndpoint, checkSignedUrl, openObjectStore, redactStoreUrl, selfTestStore } from "../objectstore/index.ts";
+import { checkSignedUrl, openObjectStore, publicEndpointProblem, redactStoreUrl, selfTestStore } from "../objectstore/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../observability/index.ts";
 import { admitCopy, readStoreIdentity, type UnservedCopy } from "../storage/index.ts";
 import { checkAuthentication } from "./check-authentication.ts";
@@ -92,7 +92,6 @@ async function checkStore(config: Config): Promise<Finding> {
   await using store = await openObjectStore(url, parts, { create: !hasClusterId(dataDir) }).catch((cause: unknown) => {
     throw new Error(redactStoreUrl(url), { cause });
   });
-  checkPublicEndpoint(url, store, config.objectStorage.publicUrl);
   const storeDeps = { clock: systemClock, random: systemRandom, store };
   // The self-test has its own deadline, after which it reports the store's last error.
   const health = await selfTestStore(storeDeps, { selfTestTimeoutMs: checkTimeoutMs }, neverAborted);
@@ -104,9 +103,12 @@ async function checkStore(config: Config): Promise<Finding> {
   const admit = (copy: UnservedCopy, signal: AbortSignal) => admitCopy(copy, memoryOf(dataDir, copy.sourceId), storeDeps, signal);
   const identity = await readStoreIdentity({ ...storeDeps, admit }, deadline.signal);
   if (identity) checkNotMovedFrom(dataDir, identity.clusterId);
-  const skew = await checkStoreAccess(config, storeDeps, deadline.signal);
-  // A store's policy can refuse a URL that was signed without an error.
-  if (config.lfs.signedUrls || config.objectStorage.publicUrl !== undefined) await checkSignedUrl(storeDeps, deadline.signal);
+  const skew = await checkStoreAccess(storeDeps, deadline.signal);
+  const isPublic = config.objectStorage.publicUrl !== undefined;
+  const problem = health.warning ?? (isPublic ? publicEndpointProblem(store) : "");
+  if (problem !== "") throw new CodedError("failed_precondition", problem);
+  // On Google and Azure, signing can need a role of its own, and a store's policy can refuse a URL that was signed without an error.
+  if (config.lfs.signedUrls || isPublic) await checkSignedUrl(storeDeps, deadline.signal);
   const proven = `${redactStoreUrl(url)} creates only once, reads what was written and lists in order`;
   return skew === undefined ? { message: proven } : { message: `${proven}, but ${skew}`, note: true };
 }

@@ -13,15 +13,18 @@ import { openAzureStore } from "../../src/objectstore/azure/azure-store.ts";
 import { parseAzureUrl } from "../../src/objectstore/azure/url.ts";
 import { openObjectStore, selfTestStore } from "../../src/objectstore/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
+import { runChecks } from "../../src/server/index.ts";
 import { objectStoreCompliance } from "../compliance/object-store.ts";
 import { runStoreScenario } from "../compliance/store-scenario.ts";
 import { checkBucketBackup } from "../support/backup/bucket-backup.ts";
 import { failureOf } from "../support/base/failure-of.ts";
 import { tempDir } from "../support/base/temp-dir.ts";
+import { GitalyCaller } from "../support/grpc/gitaly-scene.ts";
 import { listenHttp } from "../support/http/stub-http.ts";
 import { createCertificate } from "../support/network/certificates.ts";
 import { peerSuite } from "../support/project/peer-suite.ts";
 import { gitaly, withoutDatabase } from "../support/server/gitaly-process.ts";
+import { ServerFixture } from "../support/server/server-fixture.ts";
 import { type Azurite, azuriteMissing, startAzurite } from "../support/storage/azurite.ts";
 import { checkDamagedUploads } from "../support/storage/damaged-upload.ts";
 import { checkLargeUpload } from "../support/storage/large-upload.ts";
@@ -116,10 +119,21 @@ describe.skipIf(missing !== undefined && !required)("Azurite", () => {
     expect(writer.direct).toBeUndefined();
     expect(writer.description).not.toContain("sig=");
     expect(await selfTestStore({ ...deps, store: writer }, { selfTestTimeoutMs: 60_000 }, neverAborted)).toMatchObject({ state: "proven" });
-    const publicly = openObjectStore(`azblob://${container}?storage_account=${account}&domain=${domain}`, deps, {
-      publicEndpoint: "https://a.test",
+    const url = `azblob://${container}?storage_account=${account}&domain=${domain}&protocol=http`;
+    await using nodes = await ServerFixture.open();
+    const env = { GITALY_OBJECT_STORAGE_URL: url, GITALY_OBJECT_STORAGE_PUBLIC_URL: `http://${domain}` };
+    const failure = expect.objectContaining({ ok: false, message: expect.stringContaining("public_url needs signed URLs") });
+    const checks = runChecks(nodes.config("node", {}, env));
+    expect([(await checks.next()).value, (await checks.next()).value]).toContainEqual(failure);
+    await checks.return(undefined);
+    const { server } = await nodes.start("node", {}, { env });
+    await server.whenReady(neverAborted);
+    const node = new GitalyCaller(server.info);
+    expect((await node.call("gitaly_gossip.v1.ClusterService/Status", {})).checks).toContainEqual(failure);
+    const refs = await fetch(`${node.urlOf(await node.create())}/info/refs?service=git-upload-pack`, {
+      headers: { "git-protocol": "version=2" },
     });
-    await expect(publicly).rejects.toThrow("public_url needs signed URLs");
+    expect(await refs.text()).toMatch(/fetch=(?!.*packfile-uris)/);
     await using reader = await bySas("rl");
     expect(await reader.createIfAbsent("b", Buffer.from("x"), neverAborted)).toMatchObject({
       refused: true,

@@ -76,7 +76,7 @@ describe.skipIf(missing !== undefined && !required)("fake-gcs-server", () => {
     expect((await fetch(await hrefOf("upload"), { method: "PUT", body: "x" })).status).toBe(200);
     expect(await (await fetch(await hrefOf("download"))).text()).toBe("x");
     expect((await node.call("gitaly_gossip.v1.ClusterService/Status", {})).checks).toContainEqual(
-      expect.objectContaining({ name: "signed_urls", note: true, message: expect.stringContaining("a role is missing") }),
+      expect.objectContaining({ name: "signed_urls", ok: false, message: expect.stringContaining("a role is missing") }),
     );
   });
 

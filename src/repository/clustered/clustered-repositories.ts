@@ -172,16 +172,14 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
 
   get checks(): readonly RepositoryCheck[] {
     const { storage, catalog } = this.#deps;
-    const { state, message, lastError } = storage.health;
-    const storeOk = state === "proven" && !lastError;
+    const { state, message, lastError, warning } = storage.health;
+    const storeOk = state === "proven" && !lastError && !warning;
     const databaseProblem = catalog.health.ok ? (this.#deps.catalogConflict?.() ?? "") : nameKey(catalog.health.message);
     const signingProblem = this.#deps.signingProblem?.();
     return [
-      { name: "object_storage", ok: storeOk, message: storeOk ? "" : message || lastError || `the object store is ${state}` },
+      { name: "object_storage", ok: storeOk, message: storeOk ? "" : message || lastError || warning || `the object store is ${state}` },
       { name: "database", ok: databaseProblem === "", message: databaseProblem },
-      ...(signingProblem
-        ? [{ name: "signed_urls", ok: true, note: true, message: `transfers go through the node: ${signingProblem}` }]
-        : []),
+      ...(signingProblem ? [{ name: "signed_urls", ok: false, message: `transfers go through the node: ${signingProblem}` }] : []),
       ...this.#pushHooks.backlog.checks,
     ];
   }

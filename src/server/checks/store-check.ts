@@ -1,26 +1,20 @@
-import { abortable, CodedError } from "../../base/index.ts";
-import type { Config } from "../../config/index.ts";
+import { CodedError } from "../../base/index.ts";
 import type { NodeCheck } from "../../grpc/services/index.ts";
 import { describeClockSkew, type ObjectStore, readStoreTime, type StoreDeps, storeView } from "../../objectstore/index.ts";
 import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
 import { WatchedCheck } from "./watched-check.ts";
 
-const signedUrlLifetimeMs = 15_000;
 const afterRefusalMs = 1000;
 const whileFailingMs = 30_000;
 const whileSkewedMs = 600_000;
 
 /**
- * Checks that the store takes a write, a listing and a deletion, and signs URLs if the node needs that. Returns the skew of its clock;
- * undefined if that is harmless. Errors: those of the store.
+ * Checks that the store takes a write, a listing and a deletion. Returns the skew of its clock; undefined if that is harmless. Errors: those
+ * of the store.
  */
-export async function checkStoreAccess(config: Config, deps: StoreDeps, signal: AbortSignal): Promise<string | undefined> {
-  const { store, clock } = deps;
-  // On Google and Azure, signing can need a role of its own.
-  const signsUrls = config.lfs.signedUrls || config.objectStorage.publicUrl !== undefined;
-  if (signsUrls && store.direct) await abortable(store.direct.signDownload("cluster-id", signedUrlLifetimeMs), signal);
+export async function checkStoreAccess(deps: StoreDeps, signal: AbortSignal): Promise<string | undefined> {
   const storeTime = await readStoreTime(deps, signal);
-  return describeClockSkew(storeTime() - clock.now());
+  return describeClockSkew(storeTime() - deps.clock.now());
 }
 
 /**
@@ -33,10 +27,10 @@ export class StoreAccessCheck {
   readonly store: ObjectStore;
   readonly #check: WatchedCheck;
 
-  constructor(config: Config, deps: StoreDeps & TaskDeps) {
+  constructor(deps: StoreDeps & TaskDeps) {
     const { store, clock } = deps;
     const check = async (signal: AbortSignal) => {
-      const skew = await checkStoreAccess(config, deps, signal);
+      const skew = await checkStoreAccess(deps, signal);
       return { message: skew ?? "", note: skew !== undefined };
     };
     this.#check = new WatchedCheck("object_storage", check, clock);

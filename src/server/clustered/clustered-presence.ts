@@ -83,7 +83,8 @@ export function clusteredPresence(config: Config, parts: NodeParts, cluster: Clu
     },
     refreshDiagnostics: async () => {
       // An outage is known already, and a fenced node leaves its store alone.
-      if (stored.storeWatch.failure === "" && stored.fence.refusal === "") await stored.accessCheck.task.runOnce();
+      if (stored.storeWatch.failure !== "" || stored.fence.refusal !== "") return;
+      await Promise.all([stored.accessCheck.task.runOnce(), served.signingCheck?.runOnce()]);
     },
     placementOf: (relativePath) => catalog.placementOf(relativePath),
     bootstrap: (storeProbe, signal) => bootstrapResponse(config, parts, cluster, storeProbe, signal),

@@ -18,7 +18,7 @@ import type { Config } from "../../config/index.ts";
 import { defaultLimits } from "../../git/index.ts";
 import { type LfsService, poolLfsStores } from "../../lfs/index.ts";
 import { Compactor, ReadMeter } from "../../maintenance/index.ts";
-import { SigningWatch } from "../../objectstore/index.ts";
+import { publicEndpointProblem, SigningWatch } from "../../objectstore/index.ts";
 import { ClusteredHousekeeping, ClusteredRepositories, LinkedPacks, SharedFetches } from "../../repository/index.ts";
 import { ownersOf } from "../../routing/index.ts";
 import { openPublicObjects, type PublicObjects } from "../../storage/index.ts";
@@ -88,7 +88,8 @@ export async function openRepositories(
   closing.use("shared fetches", fetches, dispose);
   const { publicUrl, onOutage } = config.objectStorage;
   const signing = new SigningWatch({ hasPublicEndpoint: publicUrl !== undefined }, { clock, random, logger, tasks, store });
-  const publicObjects = publicUrl === undefined ? undefined : openPublicObjects(publicUrl, { clock, random, store: signing.store });
+  const isPublic = publicUrl !== undefined && publicEndpointProblem(store) === "";
+  const publicObjects = isPublic ? openPublicObjects(publicUrl, { clock, random, store: signing.store }) : undefined;
 
   const repositories = new ClusteredRepositories(
     { storageName, clusterId: originId, cacheDir, onOutage },

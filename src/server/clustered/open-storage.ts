@@ -92,7 +92,7 @@ export async function openStorage(config: Config, parts: NodeParts, deps: OpenSt
   const storeDeps = { clock, random, logger, metrics, tracer, tasks, openStore, onWaiting };
   const opened = closing.use("object store", await openClusterStore(location.storeUrl, storeOptions, storeDeps, signal), disposeAsync);
   const fence = closing.use("write fence", new WriteFence({ clock, random, logger, tasks, store: opened }), disposeAsync);
-  const accessCheck = new StoreAccessCheck(config, { clock, random, logger, tasks, store: opened });
+  const accessCheck = new StoreAccessCheck({ clock, random, logger, tasks, store: opened });
   const fenced = fencedStore(accessCheck.store, fence);
   const changes = closing.use("change marks", new ChangeTracker({ clock, random, logger, tasks, store: fenced }), disposeAsync);
   const store = trackedStore(fenced, changes);

@@ -63,6 +63,8 @@ test.each([
   ["Google", jsonError("orgPolicyConstraintFailed"), { refused: true, detail: expect.stringContaining("organization policy") }],
   ["Google", "", { outcome: "unknown" }],
   ["S3", xmlError("PreconditionFailed"), { outcome: "occupied" }],
+  ["S3", "", { outcome: "occupied" }],
+  ["S3", "<html><body>Precondition Failed</body></html>", { outcome: "occupied" }],
   ["S3", xmlError("OtherConstraint"), { outcome: "unknown" }],
   ["Azure", xmlError("LeaseIdMissing"), { outcome: "unknown" }],
 ] as const)("a 412 of %s with %j means %j", async (name, text, expected) => {

@@ -110,12 +110,12 @@ test("a probe that times out reports the store's last error", async () => {
   expect(health).toMatchObject({ state: "unproven", message: "the self-test timed out: the object store throttles requests" });
 });
 
-test("a store that lists folders as objects is broken", async () => {
+test("a store that lists folders as objects works, with a warning", async () => {
   const store = new MemoryObjectStore();
   const put = store.put.bind(store);
   store.put = async (key, body, signal) => {
     await put(key.slice(0, key.lastIndexOf("/")), new Uint8Array(), signal);
     await put(key, body, signal);
   };
-  expect(await probe(store)).toMatchObject({ state: "broken", message: expect.stringContaining("hierarchical namespace") });
+  expect(await probe(store)).toMatchObject({ state: "proven", warning: expect.stringContaining("hierarchical namespace") });
 });
