@@ -32,6 +32,7 @@ export { outOfMemory } from "./processes/gated-child.ts";
 export { isAtLeast } from "./processes/git-version.ts";
 export type { HookDirectories } from "./processes/hook-environment.ts";
 export { readLines, readRequestLines } from "./processes/read-lines.ts";
+export { findScriptDefect } from "./processes/run-hook.ts";
 export type { ProgramOutput } from "./processes/run-interactive.ts";
 export { type AdvertiseOptions, type GitService, refusal } from "./protocol/ref-advertisement.ts";
 export { RequestSplitter } from "./protocol/request-splitter.ts";

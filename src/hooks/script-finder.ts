@@ -1,6 +1,7 @@
 import { readdir, stat } from "node:fs/promises";
-import { join, sep } from "node:path";
+import { dirname, join, sep } from "node:path";
 import { errnoOf } from "../base/index.ts";
+import { findScriptDefect } from "../git/index.ts";
 import { findMisplacedScripts, findScripts, type Listing, listIfPresent, type ScriptFiles, unreadableHooks } from "./script-files.ts";
 
 export interface ScriptFinderOptions {
@@ -74,9 +75,10 @@ export class ScriptFinder {
     const isSound = async (finding: Promise<ScriptFiles>) => {
       const files = await finding.catch(refuse);
       if (!files) return false;
-      for (const { file, cause } of files.unreadable) problems.add(`${file} cannot be run: ${cause}`);
+      const unstartable = [...files.unreadable, ...(await defectiveScripts(files))];
+      for (const { file, cause } of unstartable) problems.add(`${file} cannot be run: ${cause}`);
       for (const { file, cause } of files.skipped) if (!file.endsWith(".sample")) ignored.push(`${file} is skipped: ${cause}`);
-      return files.unreadable.length + files.skipped.length === 0;
+      return unstartable.length + files.skipped.length === 0;
     };
     const common = await this.#listCommon().catch(refuse);
     if (common) {
@@ -110,6 +112,16 @@ export class ScriptFinder {
     else if (id !== (this.#filledId ?? id)) throw unreadableHooks(dir, "an empty directory has replaced it; is its volume mounted?");
     return { dir, names };
   }
+}
+
+/** The hooks whose first line keeps them from starting. */
+async function defectiveScripts(files: ScriptFiles): Promise<readonly { readonly file: string; readonly cause: string }[]> {
+  const found = [];
+  for (const file of [...files["pre-receive"], ...files.update, ...files["post-receive"]]) {
+    const defect = await findScriptDefect(file, dirname(file));
+    if (defect && !defect.runsWithSh) found.push({ file, cause: defect.cause });
+  }
+  return found;
 }
 
 function isNoDirectory(path: string): Promise<boolean> {

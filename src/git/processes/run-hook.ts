@@ -32,7 +32,7 @@ const cannotRunCodes = [126, 127];
  */
 export async function runHook(gate: ProcessGate, hook: HookRun, signal: AbortSignal): Promise<ChildExit> {
   const exit = await runToEnd(gate, hook, signal);
-  const defect = signal.aborted ? undefined : await findScriptDefect(hook.file, searchPath(), hook.directories.gitDir);
+  const defect = signal.aborted ? undefined : await findScriptDefect(hook.file, hook.directories.gitDir);
   if (!defect || (exit.code === 0 && !defect.runsWithSh)) return exit;
   const hasNotStarted = exit.problem !== undefined || (!defect.runsWithSh && cannotRunCodes.includes(exit.code ?? 0));
   if (hasNotStarted) return { ...exit, problem: defect.cause };
@@ -51,8 +51,8 @@ async function runToEnd(gate: ProcessGate, { input, onOutput, ...hook }: HookRun
   return exit;
 }
 
-/** Finds why a script may fail to start. `searchPath` and `cwd` are the script's. Undefined if its first line is fine or unreadable. */
-async function findScriptDefect(file: string, searchPath: string, cwd: string): Promise<ScriptDefect | undefined> {
+/** Finds why a script may fail to start. `cwd` is the script's. Undefined if its first line is fine or unreadable. */
+export async function findScriptDefect(file: string, cwd: string): Promise<ScriptDefect | undefined> {
   const head = await readHead(file).catch(() => "");
   if (/^(\xff\xfe|\xfe\xff)/.test(head)) return { cause: "it is saved as UTF-16; save it as UTF-8 without a BOM", runsWithSh: false };
   if (head.startsWith("\xef\xbb\xbf")) return { cause: "a BOM hides its #! line; save it as UTF-8 without a BOM", runsWithSh: true };
@@ -65,7 +65,11 @@ async function findScriptDefect(file: string, searchPath: string, cwd: string): 
   const missing = (name: string) => ({ cause: `its interpreter ${name} is missing or not executable`, runsWithSh: false });
   if (!isProgram(resolve(cwd, interpreter))) return missing(interpreter);
   if (basename(interpreter) !== "env" || !/^\w[\w.+-]*$/.test(argument)) return undefined;
-  return searchPath.split(delimiter).some((dir) => isProgram(resolve(cwd, dir, argument))) ? undefined : missing(argument);
+  return searchPath()
+    .split(delimiter)
+    .some((dir) => isProgram(resolve(cwd, dir, argument)))
+    ? undefined
+    : missing(argument);
 }
 
 async function readHead(file: string): Promise<string> {

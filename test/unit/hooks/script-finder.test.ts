@@ -82,6 +82,15 @@ test("a survey names the scripts that do not run, but no backups, samples or hid
   });
 });
 
+test.each([
+  ["#!/bin/sh\r\n", "CRLF"],
+  ["#!/no/such/program\n", "its interpreter /no/such/program is missing"],
+  ["#!/usr/bin/env no-such-program\n", "its interpreter no-such-program is missing"],
+])("a survey fails for a script that begins with %j, since it refuses every push", async (text, cause) => {
+  writeFileSync(at("hooks/pre-receive.d/a"), text, { mode: 0o755 });
+  expect((await finderOf().survey()).problems).toEqual([expect.stringMatching(`pre-receive.d/a cannot be run: .*${cause}`)]);
+});
+
 test("a survey follows links to a repository's directory, and ends in a loop of them", async () => {
   script("shared/custom_hooks/update", 0o644);
   symlinkSync(at("shared"), at("hooks/repositories/a.git"));
