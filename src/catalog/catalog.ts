@@ -49,6 +49,8 @@ export interface Catalog extends AsyncDisposable {
   readonly health: { readonly ok: boolean; readonly message: string };
   /** The id that is stored in the database: 16 hexadecimal digits. Undefined until the database has responded once. */
   readonly databaseId: string | undefined;
+  /** Resolves when `health` is known, or after a time limit: a node is ready before its database is. Errors: the signal's reason. */
+  whenStarted?(signal: AbortSignal): Promise<void>;
   /** Queues the metadata of a generation and returns at once. The newest generation of a repository id wins. */
   record(entry: CatalogEntry): void;
   /** Queues the removal of a repository and returns at once. */

@@ -174,7 +174,7 @@ class PostgresCatalog implements Catalog {
     // PostgreSQL refuses such a text, which would look like an unavailable database.
     if (`${query.prefix}${query.after}`.includes("\0")) throw new CodedError("invalid_argument", "paths have no NUL bytes");
     const work = (signal: AbortSignal) => selectPage(this.#balancer, query, optionsOf(caller, signal));
-    await this.#whenStarted(signal);
+    await this.whenStarted(signal);
     return await this.#read(listKey, caller, work, signal);
   }
 
@@ -249,8 +249,7 @@ class PostgresCatalog implements Catalog {
     throw new CodedError("database_unavailable", "the catalog has no database", { reason: problem }, { retryAfterMs: 1000 });
   }
 
-  /** A node is ready before its database is. Errors: the signal's reason. */
-  async #whenStarted(signal: AbortSignal): Promise<void> {
+  async whenStarted(signal: AbortSignal): Promise<void> {
     if (!this.#isStarting) return;
     using deadline = startDeadline(this.#deps.clock, this.#options.startWaitMs, signal);
     await abortable(this.#started.promise, deadline.signal).catch(() => signal.throwIfAborted());

@@ -76,7 +76,7 @@ export function nodeFacts({ name, git, clock, status, tasks }: NodeParts, deps: 
       // A check that hangs reports that by itself before this deadline.
       using deadline = startDeadline(clock, watchedCheckTimeoutMs + 1000, signal);
       const watches = tasks.periodic.filter((task) => watchesLocalState.test(task.name)).map((task) => task.runOnce());
-      const all = Promise.allSettled([localChecks.refresh(), mode.presence?.refreshDiagnostics?.(), ...watches]);
+      const all = Promise.allSettled([localChecks.refresh(), mode.presence?.refreshDiagnostics?.(deadline.signal), ...watches]);
       await abortable(all, deadline.signal).catch(() => signal.throwIfAborted());
     },
   };

@@ -53,7 +53,7 @@ export interface NodePresence {
   /** Further checks, which do not decide whether the node is ready. A standalone node has none. */
   readonly diagnostics?: readonly RepositoryCheck[];
   /** Brings those up to date that do not run on a schedule. */
-  refreshDiagnostics?(): Promise<void>;
+  refreshDiagnostics?(signal: AbortSignal): Promise<void>;
   /** Runs the background work until `signal` aborts, and resolves when all of it has ended. */
   runTasks(signal: AbortSignal): Promise<void>;
   /** The placement of a repository, as far as this node knows. */

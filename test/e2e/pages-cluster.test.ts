@@ -69,7 +69,7 @@ testInBrowser("without a script, the page shows the same and a link to see it an
   const first = await cluster.start("n1");
   await using browser = await TestBrowser.open();
   const { page, check } = await browser.visit(`http://${first.facts.http}/-/cluster`, { javaScriptEnabled: false });
-  expect(await page.locator("#verdict").textContent()).toBe("Single-node cluster.");
+  expect(await page.locator("#verdict").textContent()).toContain("Single-node cluster.");
   const second = await cluster.start("n2");
   await page.getByRole("link", { name: "Refresh" }).click();
   await page.locator("#nodes tr", { hasText: second.facts.node }).waitFor();

@@ -81,7 +81,8 @@ export function clusteredPresence(config: Config, parts: NodeParts, cluster: Clu
       const servers = database.balancer ? checkDatabaseServers(database.balancer.status, configuredServers()) : [];
       return [...stored.accessCheck.checks, ...servers, ...deaths.checks];
     },
-    refreshDiagnostics: async () => {
+    refreshDiagnostics: async (signal) => {
+      await catalog.whenStarted?.(signal);
       // An outage is known already, and a fenced node leaves its store alone.
       if (stored.storeWatch.failure !== "" || stored.fence.refusal !== "") return;
       await Promise.all([stored.accessCheck.task.runOnce(), served.signingCheck?.runOnce()]);

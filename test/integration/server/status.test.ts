@@ -224,3 +224,9 @@ test("a node whose store was moved is fenced in status, members, health checks a
   const page = await (await fetch(`http://${node.server.info.http}/-/cluster`)).text();
   expect(page).toMatch(/class="warn">[^<]*fail[^<]*storages.*class="state fenced"/s);
 });
+
+test("status waits for a database that is starting, instead of failing", async () => {
+  const node = await nodes.start("a", {}, { env: { GITALY_DATABASE_URL: "" } });
+  await node.server.whenReady(neverAborted);
+  expect((await checksOf(node))["database"]).toMatchObject({ ok: true });
+});

@@ -1,6 +1,5 @@
 import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { status as grpcStatus } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { until } from "../../support/base/until.ts";
@@ -59,11 +58,11 @@ const strangerLoop = `until test -e stop; do
     sleep 0.5
   done`;
 
-/** The status code of a gRPC request over TLS. */
+/** The error code of a gRPC request over TLS, or "ok". */
 async function grpcCode(address: string, token?: string): Promise<unknown> {
   await using client = new GitalyClient({ addresses: `grpcs://${address}:9999`, tls: { ca: bothCas }, ...(token && { token }) });
   return await client.cluster.listMembers({}, { signal: AbortSignal.timeout(1000) }).then(
-    () => grpcStatus.OK,
+    () => "ok",
     ({ code }) => code,
   );
 }
@@ -137,7 +136,7 @@ test.skipIf(skip)(
         await expectServing();
       }
     };
-    const admitted = (token: string) => Promise.all(running.map(async ({ address }) => (await grpcCode(address, token)) === grpcStatus.OK));
+    const admitted = (token: string) => Promise.all(running.map(async ({ address }) => (await grpcCode(address, token)) === "ok"));
 
     await rollOut([oldToken, newToken]);
     await expectHealthy(/^note .*rotation/m);
@@ -186,8 +185,8 @@ test.skipIf(skip)(
     await workstation.must("touch stop");
     await Promise.all([pushes.ended, strangers.ended]);
     expect(new Set(strangers.output.trim().split("\n"))).toEqual(new Set(["401", "000"]));
-    expect(strangersCodes).toContain(grpcStatus.UNAUTHENTICATED);
-    expect(strangersCodes).not.toContain(grpcStatus.OK);
+    expect(strangersCodes).toContain("unauthenticated");
+    expect(strangersCodes).not.toContain("ok");
     const stored = await workstation.must(`for path in ${paths.join(" ")}; do
       GIT_SSL_CAINFO=ca.crt git clone -q --mirror https://admin:${newToken}@${third.name}:8443/$path
       git -C $path fsck --no-progress --no-dangling 2>/dev/null; git -C $path for-each-ref --format="$path %(refname:short) %(subject)"
