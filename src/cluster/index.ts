@@ -23,6 +23,7 @@ export {
   queryMembers,
   queryOnce,
   resolveTarget,
+  setupHint,
 } from "./joining/query-peers.ts";
 export { provesSameStore, readStoreProbe } from "./joining/same-store.ts";
 export { verifyStore } from "./joining/verify-store.ts";
@@ -73,7 +74,7 @@ export {
   readPersistedHost,
   readPersistedPorts,
 } from "./state/persisted-addresses.ts";
-export { persistPeersTask, readPersistedPeers, rememberedPeers } from "./state/persisted-peers.ts";
+export { hasHadPeers, persistPeersTask, readPersistedPeers, rememberedPeers } from "./state/persisted-peers.ts";
 export { persistedRevocations } from "./state/persisted-revocations.ts";
 export { persistRing, readPersistedRing } from "./state/persisted-ring.ts";
 export { openStandbyNotifier, reportWrite } from "./takeover/open-standby-notifier.ts";

@@ -10,6 +10,7 @@ import {
   explainInbound,
   explainOutbound,
   failuresOf,
+  hasHadPeers,
   InboundTest,
   isOwnAddress,
   joinProblems,
@@ -25,9 +26,10 @@ import {
   queryAddress,
   reservedPorts,
   resolveTarget,
+  setupHint,
   testPaths,
 } from "../cluster/index.ts";
-import { type Config, type JoinAddress, type ListenAddress, localGrpcUrl } from "../config/index.ts";
+import { type Config, defaultDataDir, type JoinAddress, type ListenAddress, localGrpcUrl } from "../config/index.ts";
 import { bindUdpTcp, createClusterGuard } from "../gossip/index.ts";
 import { type ListenerAddress, NodeTls } from "../network/index.ts";
 import { CloseStack } from "./close-stack.ts";
@@ -74,7 +76,10 @@ export async function checkMembership(config: Config, deps: CheckMembershipDeps,
     });
     if (CodedError.is(stub)) return await queryRunningNode(config, credentials, stub, signal);
     const inbound = new InboundTest({ clock, logger, network: stub.network, own: stub.own });
-    const findings = (await Promise.all(targets.map((target) => checkTarget(target, { ...calls, ...stub, inbound }, signal)))).flat();
+    const isNew = !hasHadPeers(config.dataDir ?? defaultDataDir(process.env));
+    const findings = (
+      await Promise.all(targets.map((target) => checkTarget(target, { ...calls, ...stub, inbound, isNew }, signal)))
+    ).flat();
     const problems = [...new Set(findings.flatMap((finding) => finding.problems))];
     if (problems.length > 0) throw new CodedError("failed_precondition", joinProblems(problems));
     const { grpcAddress, httpUrl, gossipAddress } = stub.own.current;
@@ -132,11 +137,11 @@ async function acceptConnections(host: string, port: number, closing: CloseStack
 
 async function checkTarget(
   target: JoinAddress,
-  deps: QueryPeersDeps & StubNode & { readonly inbound: InboundTest },
+  deps: QueryPeersDeps & StubNode & { readonly inbound: InboundTest; readonly isNew: boolean },
   signal: AbortSignal,
 ): Promise<readonly Finding[]> {
-  const { own, bound, inbound } = deps;
-  const failed = (error: unknown): Finding => ({ problems: [cannotJoin(target, error)] });
+  const { own, bound, inbound, isNew } = deps;
+  const failed = (error: unknown): Finding => ({ problems: [cannotJoin(target, error) + (isNew ? setupHint(error) : "")] });
   const checkAddress = async (address: Parameters<typeof queryAddress>[1]): Promise<Finding> => {
     const response = await queryAddress(target, address, deps, signal);
     checkNotOnLoopback(response, own);

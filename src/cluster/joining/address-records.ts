@@ -12,6 +12,8 @@ export interface AddressRecord {
   readonly address: string;
   /** The node has no join address and has never had a peer. */
   readonly isSolo: boolean;
+  /** A node that runs on this store would have written the record again by now. */
+  readonly isOverdue?: boolean;
 }
 
 export interface AddressRecordsDeps extends TaskDeps {
@@ -25,6 +27,7 @@ export interface AddressRecordsDeps extends TaskDeps {
 
 const prefix = "probe/nodes/";
 const refreshIntervalMs = 3_600_000;
+const overdueMs = 2 * refreshIntervalMs;
 const expiryMs = 24 * 3_600_000;
 const refreshTimeoutMs = 5000;
 const removeTimeoutMs = 1000;
@@ -74,7 +77,10 @@ export class AddressRecords {
     const isObsolete = ({ key, lastModifiedMs }: ListedObject) =>
       recordOf(key)?.address === own.address || nowMs - lastModifiedMs > expiryMs;
     const others = objects.filter(({ key }) => key !== ownKey).sort((a, b) => b.lastModifiedMs - a.lastModifiedMs);
-    this.#others = others.flatMap((object) => (isObsolete(object) ? [] : (recordOf(object.key) ?? [])));
+    this.#others = others.flatMap((object) => {
+      const record = isObsolete(object) ? undefined : recordOf(object.key);
+      return record ? [{ ...record, ...(nowMs - object.lastModifiedMs > overdueMs && { isOverdue: true }) }] : [];
+    });
     onListed();
     const remove = ({ key }: ListedObject) => store.delete(key, deadline.signal);
     if (isWritable()) await Promise.allSettled(others.filter(isObsolete).slice(0, maxDeletes).map(remove));

@@ -12,6 +12,7 @@ import {
   queryAddress,
   resolveTarget,
   type SeedAddress,
+  setupHint,
 } from "./query-peers.ts";
 
 export interface JoinLoopDeps extends QueryPeersDeps, TaskDeps {
@@ -36,6 +37,8 @@ export interface JoinLoopDeps extends QueryPeersDeps, TaskDeps {
   readonly alone: () => boolean;
   /** Whether a member is known to have failed, as opposed to having left. */
   readonly hasFailedMember: () => boolean;
+  /** Whether the node had peers before this start. Default: no. */
+  readonly hadPeersBefore?: boolean;
   readonly refused: Counter;
 }
 
@@ -43,6 +46,8 @@ export interface JoinLoopDeps extends QueryPeersDeps, TaskDeps {
 interface JoinFailure {
   /** Undefined if the failure is reported elsewhere. */
   readonly message: string | undefined;
+  /** Follows the message while the node has never had a peer. */
+  readonly hint?: string;
   /** Whether a node responded there. If not, it may simply be down. */
   readonly hasResponded: boolean;
   /** Undefined if the failure is not that of one address. */
@@ -67,12 +72,14 @@ export class JoinLoop {
   #logged: readonly string[] = [];
   #failedRounds = 0;
   #hasPeers = false;
+  #hasEverHadPeers: boolean;
   /** This node was in its cluster until the others left cleanly, so silence at a join address is expected. */
   #isLastMember = false;
 
   constructor(targets: readonly JoinAddress[], deps: JoinLoopDeps) {
     this.#targets = targets;
     this.#deps = deps;
+    this.#hasEverHadPeers = deps.hadPeersBefore ?? false;
     this.task = new PeriodicTask({ name: "join", intervalMs: () => this.#pauseMs(), work: (signal) => this.round(false, signal) }, deps);
   }
 
@@ -101,7 +108,7 @@ export class JoinLoop {
     for (const [target, error] of errors) {
       // A target may lead to this node, which cannot respond before it has started.
       const isSelf = CodedError.is(error) && error.fields["node"] === this.#deps.self;
-      this.#record(target, [{ message: isSelf ? undefined : cannotJoin(target, error), hasResponded: false }]);
+      this.#record(target, [{ message: isSelf ? undefined : cannotJoin(target, error), hint: setupHint(error), hasResponded: false }]);
     }
   }
 
@@ -109,6 +116,7 @@ export class JoinLoop {
   noteMembers(): void {
     const hadPeers = this.#hasPeers;
     this.#hasPeers = !this.#deps.alone();
+    this.#hasEverHadPeers ||= this.#hasPeers;
     if (hadPeers === this.#hasPeers) return;
     this.#isLastMember = hadPeers && !this.#deps.hasFailedMember();
     this.#logNotes();
@@ -155,7 +163,8 @@ export class JoinLoop {
       const isTolerated = response !== undefined && response.clusterId !== clusterId && this.#deps.isTolerated?.(response) === true;
       if (strict && !isTolerated && (isMismatch || CodedError.is(error, "failed_precondition"))) throw error;
       if (isMismatch) refused.add();
-      return { message: cannotJoin(target, error), hasResponded: response !== undefined || isMismatch || isAuthError(error), address };
+      const hasResponded = response !== undefined || isMismatch || isAuthError(error);
+      return { message: cannotJoin(target, error), hint: setupHint(error), hasResponded, address };
     }
   }
 
@@ -177,7 +186,7 @@ export class JoinLoop {
     const current = [...this.#failures].flatMap(([target, failures]) =>
       failures.filter(({ address, hasResponded }) => hasResponded || !address || !this.#deps.isKnown(target, address)),
     );
-    const wanted = current.filter(isWanted);
-    return [...new Set(wanted.flatMap(({ message }) => message ?? []))].sort();
+    const textOf = ({ message, hint = "" }: JoinFailure) => (message === undefined ? [] : [message + (this.#hasEverHadPeers ? "" : hint)]);
+    return [...new Set(current.filter(isWanted).flatMap(textOf))].sort();
   }
 }

@@ -8,7 +8,7 @@ import { unopenedCopy } from "../../storage/index.ts";
 import { isAuthError } from "../peer-client.ts";
 import { type ClusterFacts, clusterFactsOf, readClusterFile, writeClusterFile } from "../state/cluster-file.ts";
 import { belongsToCluster } from "../state/cluster-id-file.ts";
-import { explainJoinFailure, type PeerResponse, type QueryPeersDeps, queryPeer } from "./query-peers.ts";
+import { explainJoinFailure, type PeerResponse, type QueryPeersDeps, queryPeer, setupHint } from "./query-peers.ts";
 
 /** Where the catalog's database is. */
 export type DatabaseLocation =
@@ -135,7 +135,7 @@ export async function findCluster(
         if (CodedError.is(error, "cluster_mismatch")) throw error;
         if (isAuthError(error)) refusal = error;
         hasResponse ||= CodedError.is(error) && "node" in error.fields;
-        failures.push(explainJoinFailure(target, error));
+        failures.push(explainJoinFailure(target, error) + setupHint(error));
       }
     }
     if (refusal) throw refusal;

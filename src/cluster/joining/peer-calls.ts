@@ -4,9 +4,9 @@ import { type Config, isLoopback } from "../../config/index.ts";
 import { bindUdpTcp, createMember } from "../../gossip/index.ts";
 import type { BootstrapResponse__Output } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import { gossipEncryption } from "../membership/gossip-encryption.ts";
-import { decodeNodeMeta } from "../membership/node-meta.ts";
+import { clusterIdCodec, decodeNodeMeta } from "../membership/node-meta.ts";
 import { type GrpcPeer, grpcPeerOf, isAuthError, type PeerCredentials, peerClient } from "../peer-client.ts";
-import { explainCause, loopbackRemedy } from "../reachability/explain-failure.ts";
+import { explainCause } from "../reachability/explain-failure.ts";
 import type { Path } from "../reachability/paths.ts";
 import { testConnection } from "../reachability/peer-network.ts";
 import { endpointsOf } from "../reachability/probe-messages.ts";
@@ -49,7 +49,9 @@ export function peerCalls(options: PeerCallsOptions, deps: Pick<QueryPeersDeps, 
         const { members } = await member.queryMembers({ host, port }, signal);
         return members.flatMap(({ meta, state, ...at }) => {
           const node = state === "alive" ? decodeNodeMeta(meta) : undefined;
-          return node ? [{ ...grpcPeerOf(node), isSender: at.host === host && at.port === port }] : [];
+          if (!node) return [];
+          const identity = { name: at.name, gossipAddress: hostPort(at.host, at.port), metaId: clusterIdCodec.metaIdOfMeta(meta) };
+          return [{ ...grpcPeerOf(node), identity, isSender: at.host === host && at.port === port }];
         });
       } finally {
         await member.destroy();
@@ -62,8 +64,8 @@ export function peerCalls(options: PeerCallsOptions, deps: Pick<QueryPeersDeps, 
 async function checkConnection({ host, port }: Pick<GrpcPeer, "host" | "port">, path: Path, signal: AbortSignal): Promise<void> {
   const cause = await testConnection(host, port, signal);
   if (cause === "ok") return;
-  const hint = cause === "refused" && !isLoopback(host) ? ` (${loopbackRemedy})` : "";
-  throw new CodedError("node_unavailable", `${explainCause(hostPort(host, port), { path, cause })}${hint}`);
+  const mayListenOnLoopback = cause === "refused" && !isLoopback(host);
+  throw new CodedError("node_unavailable", explainCause(hostPort(host, port), { path, cause }), { mayListenOnLoopback });
 }
 
 function toPeerResponse(response: BootstrapResponse__Output, via: GrpcPeer): PeerResponse {

@@ -1,10 +1,11 @@
 import { CodedError, startDeadline } from "../../base/index.ts";
 import { isLoopback } from "../../config/index.ts";
 import { PeriodicTask, type TaskDeps } from "../../tasks/index.ts";
+import { clusterIdCodec } from "../membership/node-meta.ts";
 import { parsePeerAddress } from "../peer-client.ts";
 import type { AddressRecord } from "./address-records.ts";
 import type { JoinLoopDeps } from "./join-loop.ts";
-import { gossipTarget, type PeerResponse, type QueryPeersDeps, queryPeer } from "./query-peers.ts";
+import { gossipTarget, otherToken, type PeerResponse, type QueryPeersDeps, queryPeer, TokenRefusal } from "./query-peers.ts";
 
 export interface PeerSearchDeps extends QueryPeersDeps, TaskDeps, Pick<JoinLoopDeps, "clusterId" | "isMember" | "join" | "inherit"> {
   readonly storageName: string;
@@ -24,8 +25,8 @@ export interface PeerSearchDeps extends QueryPeersDeps, TaskDeps, Pick<JoinLoopD
 /** What the last query of an address found. */
 type Finding =
   | { readonly kind: "nothing" | "starting" }
-  /** A node of another cluster, or of a copy of the store. */
-  | { readonly kind: "stranger" }
+  /** A node of another cluster, or of a copy of the store. It has a message if it may be a misconfigured node of this one. */
+  | { readonly kind: "stranger"; readonly message?: string }
   /** A node of this cluster that is no member: because a join failed, or because the two are not configured as peers. */
   | { readonly kind: "split" | "independent"; readonly message: string; readonly cause?: string };
 
@@ -33,6 +34,7 @@ type Finding =
 interface Missing {
   readonly sinceMs: number;
   isSolo: boolean;
+  isOverdue: boolean;
   dueAtMs: number;
   finding: Finding;
 }
@@ -50,7 +52,7 @@ const settleIntervalMs = 200;
 
 /**
  * Joins the nodes of this cluster that neither gossip nor a join address leads to: earlier members, and those that have recorded their
- * address in the store. Such an address may belong to anybody by now, so nothing that responds there can fail this node.
+ * address in the store. Such an address may belong to anybody by now, so only a node with this cluster's id can fail this one.
  */
 export class PeerSearch {
   readonly task: PeriodicTask;
@@ -68,9 +70,9 @@ export class PeerSearch {
     return messagesOf(this.#found("split").filter((finding) => !("cause" in finding && isReported(finding.cause))));
   }
 
-  /** The nodes that serve this store separately: under another storage name, or like this one without a join address. */
+  /** The nodes that serve this store separately: under another storage name, like this one without a join address, or with other keys. */
   get notes(): readonly string[] {
-    return messagesOf(this.#found("independent"));
+    return messagesOf([...this.#found("independent"), ...this.#found("stranger")]);
   }
 
   /** Waits a few seconds for the nodes that were found while they were starting, so that nodes that start together are ready as one ring. */
@@ -105,7 +107,7 @@ export class PeerSearch {
         .then((response) => inTurn(() => this.#join(response, missing.isSolo, signal)))
         .catch((error: unknown): Finding => {
           logger.debug("no node of this cluster responds at an earlier address", { address, error });
-          return findingOf(error, missing.isSolo);
+          return findingOf(error, address, missing, this.#deps.clusterId);
         });
       missing.dueAtMs = clock.monotonic() + delayOf(missing, clock.monotonic());
     };
@@ -120,12 +122,13 @@ export class PeerSearch {
     const isOnLoopback = (address: string) => isLoopback(parsePeerAddress(address).host);
     // Another host's loopback address means nothing here.
     const records = recorded().filter(({ address }) => !live.has(address) && (!isOnLoopback(address) || isOnLoopback(own.address)));
-    const earlier = remembered().flatMap((address) => (live.has(address) ? [] : [{ address, isSolo: false }]));
+    const earlier = remembered().flatMap((address) => (live.has(address) ? [] : [{ address, isSolo: false, isOverdue: false }]));
     const before = this.#missing;
     this.#missing = new Map();
-    for (const { address, isSolo } of [...records.slice(0, maxRecorded), ...earlier]) {
-      const missing = before.get(address) ?? { sinceMs: nowMs, isSolo, dueAtMs: nowMs, finding: { kind: "nothing" } };
+    for (const { address, isSolo, isOverdue = false } of [...records.slice(0, maxRecorded), ...earlier]) {
+      const missing = before.get(address) ?? { sinceMs: nowMs, isSolo, isOverdue, dueAtMs: nowMs, finding: { kind: "nothing" } };
       missing.isSolo = isSolo && own.isSolo;
+      missing.isOverdue = isOverdue;
       this.#missing.set(address, missing);
     }
   }
@@ -162,11 +165,24 @@ export class PeerSearch {
 }
 
 function messagesOf(findings: readonly Finding[]): readonly string[] {
-  return [...new Set(findings.flatMap((finding) => ("message" in finding ? [finding.message] : [])))].sort();
+  return [...new Set(findings.flatMap((finding) => ("message" in finding ? (finding.message ?? []) : [])))].sort();
 }
 
-function findingOf(error: unknown, isSolo: boolean): Finding {
-  if (CodedError.is(error, "cluster_mismatch")) return { kind: "stranger" };
+function findingOf(error: unknown, address: string, { isSolo, isOverdue }: Missing, clusterId: string): Finding {
+  if (error instanceof TokenRefusal) {
+    const { member } = error;
+    // Without the token, only the record's age tells this store from a byte copy, which has the same id.
+    if (member.metaId !== clusterIdCodec.metaIdOf(clusterId) || isOverdue) return { kind: "stranger" };
+    return {
+      kind: isSolo ? "independent" : "split",
+      message: `${member.name} at ${member.gossipAddress} shares this store but ${otherToken}`,
+    };
+  }
+  if (CodedError.is(error, "cluster_mismatch")) {
+    if (error.fields["reason"] !== "key" || isOverdue) return { kind: "stranger" };
+    // Without the key, the node's cluster id is unknown.
+    return { kind: "stranger", message: `the node at ${address} has other cluster.encryption_keys; a node of this store had that address` };
+  }
   return { kind: !isSolo && CodedError.is(error, "node_unavailable") && "node" in error.fields ? "starting" : "nothing" };
 }
 

@@ -3,6 +3,7 @@ import type { JoinAddress } from "../../config/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { DecidedRing } from "../membership/ring-settings.ts";
 import { type GrpcPeer, isAuthError, parsePeerAddress } from "../peer-client.ts";
+import { loopbackRemedy } from "../reachability/explain-failure.ts";
 import type { Endpoints } from "../reachability/paths.ts";
 import type { ClusterFacts } from "../state/cluster-file.ts";
 
@@ -71,7 +72,29 @@ export interface QueryPeersDeps {
 interface ListedPeer extends GrpcPeer {
   /** It is the one that sent the view, so it is known to run. */
   readonly isSender?: boolean;
+  readonly identity?: MemberIdentity;
 }
+
+/** What gossip says about a member, which takes no token. */
+interface MemberIdentity {
+  readonly name: string;
+  readonly gossipAddress: string;
+  /** The form of its cluster's id that fits into metadata. */
+  readonly metaId: string;
+}
+
+/** A member that gossip listed has refused this node's token. */
+export class TokenRefusal extends CodedError {
+  readonly member: MemberIdentity;
+
+  constructor(member: MemberIdentity, cause: CodedError) {
+    super(cause.code, cause.message, cause.fields, { cause });
+    this.member = member;
+  }
+}
+
+/** What a node that runs says about one that refuses its token. Either of them may have the wrong one. */
+export const otherToken = "has another auth.token, or a clock that differs by more than 30 seconds";
 
 /** Maximum addresses tried for one name. */
 export const maxAddressesPerTarget = 5;
@@ -151,7 +174,13 @@ export function explainJoinFailure(target: JoinAddress, error: unknown): string 
 
 /** The membership problem for a join target, in `gitaly status` and `gitaly check`. */
 export function cannotJoin(target: JoinAddress, error: unknown): string {
+  if (CodedError.is(error, "permission_denied")) return `cannot join ${target.text}: the node there ${otherToken}`;
   return `cannot join ${explainJoinFailure(target, error)}`;
+}
+
+/** What to append to the explanation of this error on a node that has never been in a cluster; "" if nothing. */
+export function setupHint(error: unknown): string {
+  return CodedError.is(error) && error.fields["mayListenOnLoopback"] === true ? ` (${loopbackRemedy})` : "";
 }
 
 /** Errors: `cluster_mismatch` with both ids if the response comes from another cluster. */
@@ -204,7 +233,7 @@ export async function queryOnce(
   return { response, errors };
 }
 
-/** Queries up to five of these members until one responds. Errors: those of the last one. */
+/** Queries up to five of these members until one responds. Errors: the first refusal of the token, or else those of the last one. */
 export async function queryMembers(peers: readonly ListedPeer[], deps: QueryPeersDeps, signal: AbortSignal): Promise<PeerResponse> {
   let failure: unknown = new CodedError("node_unavailable", "the member at the gossip address knows no node that serves repositories");
   const ordered = shuffle(deps.random, [...peers]).sort((a, b) => Number(b.isSender === true) - Number(a.isSender === true));
@@ -212,7 +241,7 @@ export async function queryMembers(peers: readonly ListedPeer[], deps: QueryPeer
     try {
       return await deps.bootstrap(peer, signal);
     } catch (error) {
-      failure = error;
+      if (!isAuthError(failure)) failure = isAuthError(error) && peer.identity ? new TokenRefusal(peer.identity, error) : error;
     }
   }
   throw failure;

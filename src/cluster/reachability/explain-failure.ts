@@ -19,7 +19,10 @@ export function explainCause(address: string, { path, cause }: PathFailure): str
     timeout: `timed out; allow ${port} between the hosts, or correct advertise_host`,
     no_route: "no route to the host; check that the host is up, and its advertise_host",
     dns: "the host name does not resolve; correct DNS or the hosts file, or use an IP address",
-    no_response: `connected, but no response; check what listens on ${port}${name === "gossip" ? ", cluster.encryption_keys and cluster.label" : ""}`,
+    no_response:
+      path === "gossip_udp"
+        ? "no response, as over TCP; give all nodes the same cluster.encryption_keys and cluster.label"
+        : `connected, but no response; check what listens on ${port}${name === "gossip" ? ", cluster.encryption_keys and cluster.label" : ""}`,
     other_node: "another node responds there; set advertise_host to an address of the right host",
     tls: 'the TLS handshake failed; see the tls line of "gitaly status" on both nodes',
     tls_expired: "its certificate or that of its CA has expired; renew it",

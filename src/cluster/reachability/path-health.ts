@@ -1,4 +1,4 @@
-import { blocksClients, type Cause, type Path, type PathFailure, type PathResults, paths } from "./paths.ts";
+import { blocksClients, type Cause, failureOf, type Path, type PathFailure, type PathResults, paths } from "./paths.ts";
 
 interface PathState {
   /** Consecutive failed tests. */
@@ -26,7 +26,7 @@ export class PathHealth {
   get failures(): readonly PathFailure[] {
     return paths.flatMap((path) => {
       const { cause, isConfirmed } = this.#states.get(path) ?? {};
-      return isConfirmed && cause ? [{ path, cause }] : [];
+      return isConfirmed && cause ? [failureOf(path, cause, this.#states.get("gossip_tcp")?.cause)] : [];
     });
   }
 

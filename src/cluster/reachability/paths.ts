@@ -38,8 +38,13 @@ export function blocksClients({ path, cause }: PathFailure): boolean {
 export function failuresOf(results: PathResults): PathFailure[] {
   return paths.flatMap((path) => {
     const result = results[path];
-    return result === undefined || result === "ok" ? [] : [{ path, cause: result }];
+    return result === undefined || result === "ok" ? [] : [failureOf(path, result, results.gossip_tcp)];
   });
+}
+
+/** A member that accepts gossip's connections and does not respond on them ignores datagrams too, so their loss points to no firewall. */
+export function failureOf(path: Path, cause: Cause, gossipTcp: "ok" | Cause | undefined): PathFailure {
+  return { path, cause: path === "gossip_udp" && gossipTcp === "no_response" ? gossipTcp : cause };
 }
 
 /**

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { readFileIfExists, splitHostPort, writeFileAtomic } from "../../base/index.ts";
@@ -42,6 +43,11 @@ const fileOf = (dataDir: string) => join(dataDir, "peers.json");
  */
 export function readPersistedPeers(dataDir: string, clusterId: string): PersistedPeers | undefined {
   return readFile(dataDir, clusterId);
+}
+
+/** Whether a node on this data directory has ever had a peer. */
+export function hasHadPeers(dataDir: string): boolean {
+  return existsSync(fileOf(dataDir));
 }
 
 /** The gossip addresses of the last members, and of those that left in the week before `nowMs`. */

@@ -9,6 +9,7 @@ import {
   type FirstContact,
   firstDecided,
   grpcPeerOf,
+  hasHadPeers,
   InboundTest,
   isAuthError,
   isDecided,
@@ -133,6 +134,7 @@ export async function startGossip(enter: EnterGossip, signal: AbortSignal): Prom
     inherit: ({ decidedRing }) => membership.inherit(decidedRing),
     alone: () => membership.alone,
     hasFailedMember: () => views.current.members.some((member) => member.status === "failed"),
+    hadPeersBefore: hasHadPeers(dataDir),
     refused: metrics.counter(
       "gitaly_cluster_join_refused_total",
       "Join addresses that were refused because they belong to another cluster",

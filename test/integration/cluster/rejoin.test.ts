@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, rmSync } from "node:fs";
+import { cpSync, readdirSync, rmSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeEach, expect, test } from "vitest";
@@ -26,8 +26,8 @@ async function ready(name: string, flags = {}, store = "store", env = {}): Promi
 const via = (node: ServerNode) => ({ "join-addr": [`http://${node.server.info.grpc}`] });
 const records = (store = "store") => readdirSync(join(nodes.root, store, "probe", "nodes"));
 
-async function membership({ server }: ServerNode) {
-  await using client = new GitalyClient({ addresses: server.info.grpc });
+async function membership({ server }: ServerNode, token?: string) {
+  await using client = new GitalyClient({ addresses: server.info.grpc, ...(token === undefined ? {} : { token }) });
   return (await client.cluster.status({})).checks.find(({ name }) => name === "membership");
 }
 
@@ -134,4 +134,60 @@ test("a node with another label or storage name stays apart from the cluster of 
   expect(await membership(a)).toEqual(before);
   expect(await membership(labelled)).toMatchObject({ ok: true, message: "" });
   expect(await membership(named)).toMatchObject({ ok: true, note: true, message: expect.stringContaining("another cluster.storage_name") });
+});
+
+const token = (secret: string) => ({ GITALY_AUTH_TOKEN: secret });
+const otherToken = ({ server: { info } }: ServerNode) => `${info.node} at ${info.gossip} shares this store but has another auth.token`;
+
+test("a node with an empty data directory and another token fails its status, and neither side blames itself", async () => {
+  // At its old gossip address, gossip itself would reconnect to the node.
+  const addresses = { "listen-addr": await reserveAddress() };
+  const a = await ready("a", addresses, "store", token("right"));
+  const b = await ready("b", via(a), "store", token("right"));
+  await a.server.drain();
+  await until("the first node has left", async () => (await membership(b, "right"))?.message === "the other members have left");
+  rmSync(a.dataDir, { recursive: true });
+
+  const wrong = await ready("a", addresses, "store", token("wrong"));
+  expect(await membership(wrong, "wrong")).toMatchObject({ ok: false, message: expect.stringContaining(otherToken(b)) });
+  await wrong.runTask("membership_log");
+  expect(wrong.log.filter((line) => line.includes("membership problem")).join()).toContain(otherToken(b));
+  await b.runTask("join");
+  const refusal = `cannot join http://${addresses["listen-addr"]}: the node there has another auth.token`;
+  expect(await membership(b, "right")).toMatchObject({ ok: false, message: expect.stringContaining(refusal) });
+
+  const late = await ready("c", deadJoin, "store", token("retired"));
+  expect((await membership(late, "retired"))?.message).toContain(otherToken(b));
+});
+
+test("another token is no failure between independent nodes, at an address that another cluster took, or in an old byte copy", async () => {
+  const gossip = { "gossip-addr": await reserveAddress() };
+  const a = await ready("a", gossip, "store", token("one"));
+  const b = await ready("b", {}, "store", token("two"));
+  expect(await membership(b, "two")).toMatchObject({ ok: true, note: true, message: expect.stringContaining(otherToken(a)) });
+  await b.server.drain();
+
+  cpSync(join(nodes.root, "store"), join(nodes.root, "copy"), { recursive: true });
+  const copiedAt = new Date(Date.now() - 3 * 3_600_000);
+  for (const name of records("copy")) utimesSync(join(nodes.root, "copy", "probe", "nodes", name), copiedAt, copiedAt);
+  expect((await membership(await ready("trial", deadJoin, "copy", token("two")), "two"))?.message).not.toContain("auth.token");
+
+  await a.server.destroy();
+  await ready("stranger", gossip, "other", token("one"));
+  expect(await membership(await ready("c", {}, "store", token("two")), "two")).toMatchObject({ ok: true, message: "" });
+});
+
+test("nodes with different encryption keys both name that key, and no firewall", async () => {
+  const keys = (byte: number) => ({ GITALY_CLUSTER_ENCRYPTION_KEYS: Buffer.alloc(32, byte).toString("base64") });
+  const address = await reserveAddress();
+  const b = await ready("b", { "join-addr": [`http://${address}`] }, "store", keys(1));
+  const a = await ready("a", { "listen-addr": address }, "store", keys(2));
+  expect((await membership(a))?.message).toContain("cluster.encryption_keys");
+  for (const node of [a, b]) {
+    await until("the test of UDP has failed", async () => (await membership(node))?.message.includes("(gossip, UDP)") === true);
+    const { ok, message } = (await membership(node)) ?? {};
+    expect(ok).toBe(false);
+    expect(message).toContain("give all nodes the same cluster.encryption_keys");
+    expect(message).not.toContain("allow UDP");
+  }
 });

@@ -43,7 +43,7 @@ test("a record ends with a clean leave, or a day after its last refresh", async 
   await leaves.records.remove(neverAborted);
   await leaves.refresh();
   await clock.advance(23 * 3_600_000);
-  expect(await stays.refresh()).toEqual([killed.own]);
+  expect(await stays.refresh()).toEqual([{ ...killed.own, isOverdue: true }]);
   await clock.advance(2 * 3_600_000);
   expect(await stays.refresh()).toEqual([]);
   expect(await keys()).toEqual(["probe/nodes/10.0.0.1_1"]);

@@ -130,7 +130,7 @@ test("a start fails if a join address belongs to another cluster, and the error 
 });
 
 /** A loop whose node is "me". A node is a member once it is joined, and is known at the address that has its name. */
-function loopFor(targets: JoinAddress[], options: { joining?: () => void } = {}) {
+function loopFor(targets: JoinAddress[], options: { joining?: () => void; hadPeersBefore?: boolean } = {}) {
   const joined: string[] = [];
   const members = new Set<string>();
   const inherited: string[] = [];
@@ -151,6 +151,7 @@ function loopFor(targets: JoinAddress[], options: { joining?: () => void } = {})
     inherit: ({ node }) => void inherited.push(node),
     alone: () => members.size === 0,
     hasFailedMember: () => true,
+    hadPeersBefore: options.hadPeersBefore ?? false,
     refused: { ...noMetrics.counter("", ""), add: () => void refused++ },
   });
   const start = async () => {
@@ -160,6 +161,21 @@ function loopFor(targets: JoinAddress[], options: { joining?: () => void } = {})
   };
   return { loop, start, joined, members, inherited, refusals: () => refused };
 }
+
+test("only a node that has never had a peer is told that nodes listen on loopback by default", async () => {
+  hosts.set("dead", () => Promise.reject(new CodedError("node_unavailable", "refused", { mayListenOnLoopback: true })));
+  const [fresh, restarted] = [loopFor([target("dead")]), loopFor([target("dead")], { hadPeersBefore: true })];
+  for (const { loop } of [fresh, restarted]) await loop.round(true, stop.signal);
+  expect(fresh.loop.problems).toEqual([expect.stringContaining("gitaly config init")]);
+  const plain = ["cannot join dead: refused"];
+  expect(restarted.loop.problems).toEqual(plain);
+  fresh.members.add("peer");
+  fresh.loop.noteMembers();
+  expect(fresh.loop.notes).toEqual(plain);
+  fresh.members.clear();
+  fresh.loop.noteMembers();
+  expect(fresh.loop.problems).toEqual(plain);
+});
 
 test("a node that serves joins through an address that was down at its start soon after it responds", async () => {
   hosts.set("late", refuse);
